@@ -64,8 +64,8 @@ export function AddUser({ access }: { access: Access }) {
         {companyLogin && (
           <span class="soft">
             {sentence(
-              "Use {0} for an external user, and {1} for a group.",
-              `${companyLogin}:NAME`,
+              "For an external user, enter the full name that they see after logging in, such as {0}. For a group, use {1}.",
+              companyLogin === "oidc" ? "oidc:alice#…" : "ldap:alice",
               "group:NAME",
             )}
           </span>
@@ -181,22 +181,43 @@ export function ChangeUser({
   );
 }
 
+/** A cluster with nodes of 0.2.0 only removes the entry, and answers otherwise. */
+const loginsEnded = "delete user ok! Their logins have ended.";
+
 export function RemoveUser({ user, access }: { user: User; access: Access }) {
   const own = access.permissions.get(user.name) ?? [];
+  const isEntry = !!useMe().companyLogin && isOutsider(user.name);
+  const isPerson = isEntry && !user.name.startsWith("group:");
   return (
     <Ask
       title={sentence("Delete user {0}?", user.name)}
       confirm={t("Delete")}
       kind="harm"
       act={async () => {
-        await change("DELETE", "v3/auth/user", { username: user.name });
+        const answer = await change("DELETE", "v3/auth/user", { username: user.name });
         await clearUnusedRole(user.name);
-        say(sentence("Deleted {0}", user.name));
+        if (!isPerson) say(sentence("Deleted {0}", user.name));
+        else if (answer === loginsEnded)
+          say(sentence("Deleted {0}. Their logins have ended.", user.name));
+        else
+          say(
+            sentence(
+              "Deleted {0}, but their logins stay valid, because not all nodes run a release after 0.2.0.",
+              user.name,
+            ),
+          );
       }}
     >
       <div class="effect">
         <p class="strong">
-          {phrase("People and applications will no longer be able to log in as {0}.", user.name)}
+          {isPerson
+            ? phrase("{0} will be logged out, and lose the permissions of this entry.", user.name)
+            : isEntry
+              ? t("The members of this group will lose the permissions of this entry.")
+              : phrase(
+                  "People and applications will no longer be able to log in as {0}.",
+                  user.name,
+                )}
         </p>
         {own.map(x => (
           <p key={`${x.resource} ${x.action}`} class="soft">
@@ -204,6 +225,13 @@ export function RemoveUser({ user, access }: { user: User; access: Access }) {
           </p>
         ))}
       </div>
+      {isPerson && (
+        <p>
+          {t(
+            "They can log in again, with the permissions of their groups. To prevent that, first disable their company account.",
+          )}
+        </p>
+      )}
       <p class="soft">{t("This can't be undone.")}</p>
       <Command text={`nacre users remove ${quoted(user.name)}`} />
     </Ask>

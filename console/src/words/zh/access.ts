@@ -54,7 +54,8 @@ export const access: Readonly<Record<string, string>> = {
   "Any group": "任意分组",
   "all namespaces": "所有命名空间",
   "Add permission": "添加权限",
-  "Use {0} for an external user, and {1} for a group.": "{0} 表示公司的用户，{1} 表示用户组。",
+  "For an external user, enter the full name that they see after logging in, such as {0}. For a group, use {1}.":
+    "对于公司的用户，请输入其登录后看到的完整名称，例如 {0}。用户组请使用 {1}。",
   "Your groups: {0}": "你所在的用户组：{0}",
   "Create user": "创建用户",
   "Created {0} without permissions": "{0} 已添加，还没有任何权限",
@@ -69,6 +70,15 @@ export const access: Readonly<Record<string, string>> = {
     "其他用户拥有同名角色。请改用角色为此用户授权。",
   "Delete user {0}?": "删除用户 {0}？",
   "Deleted {0}": "{0} 已删除",
+  "Deleted {0}. Their logins have ended.": "{0} 已删除，其登录已失效。",
+  "Deleted {0}, but their logins stay valid, because not all nodes run a release after 0.2.0.":
+    "{0} 已删除，但其登录仍然有效，因为并非所有节点都运行 0.2.0 之后的版本。",
+  "{0} will be logged out, and lose the permissions of this entry.":
+    "{0} 将被退出登录，并失去此条目的权限。",
+  "The members of this group will lose the permissions of this entry.":
+    "该用户组的成员将失去此条目的权限。",
+  "They can log in again, with the permissions of their groups. To prevent that, first disable their company account.":
+    "该用户仍可重新登录，并拥有其用户组的权限。如需阻止，请先停用其公司账号。",
   "People and applications will no longer be able to log in as {0}.":
     "使用 {0} 登录的应用和人员将被拒绝。",
   "This can't be undone.": "此操作无法撤销。",
