@@ -28,7 +28,7 @@ const browser = await chromium.launch({
 
 // --- nodes ---
 
-const tokens = new Map();
+const tokens = new Map(Object.entries(plan.tokens ?? {}));
 
 export async function tokenOf(user) {
   if (!user) return "";

@@ -11,7 +11,7 @@ from tests.harness.processes import PROCESSES
 from tests.harness.program import main
 from tests.harness.sample import mall
 from tests.harness.sample.site import ADMIN, Site
-from tests.system.console import ai_resources, browser, other_site, own_features
+from tests.system.console import ai_resources, browser, company_users, other_site, own_features
 from tests.system.console.many_services import register_many
 from tests.system.console.names import REFUSING
 from tests.system.console.sdks import connect_sdks
@@ -81,6 +81,8 @@ def test(run):
         parts = ["visits", "host-names", "sites", "instances", "configurations", "syntax", "rollouts", "actors",
                  "charts", "ai-resources", "reference", "administrator"]
         passed = browse(run, start_single(run), parts, run.options.texts or SHORT)
+    PROCESSES.kill_all()
+    passed &= company_users.browse(run, run.options.texts)
     check(passed, "tests in the browser")
 
 

@@ -170,7 +170,7 @@ export const AuditTable = ({ entries, isOfOne }: { entries: AuditEntry[]; isOfOn
         title: t("User"),
         cell: x =>
           x.user ? (
-            <span class="strong">{x.user}</span>
+            <span class="strong user-name">{x.user}</span>
           ) : (
             <span class="faint">{t("anonymous")}</span>
           ),

@@ -95,7 +95,7 @@ export function Callers() {
                 x.user === null ? (
                   <State kind="fails">{loginInWords(x)}</State>
                 ) : (
-                  <span class="strong">{x.user}</span>
+                  <span class="strong user-name">{x.user}</span>
                 ),
             },
             { title: t("Address"), cell: x => <AddressLink address={x.address} /> },

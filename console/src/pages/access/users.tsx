@@ -32,6 +32,13 @@ const PermissionList = ({ permissions }: { permissions: Permission[] }) =>
     <span class="faint">{t("none")}</span>
   );
 
+const NameList = ({ names }: { names: string[] }) =>
+  names.length > 0 ? (
+    <span class="user-name">{names.join(", ")}</span>
+  ) : (
+    <span class="faint">–</span>
+  );
+
 /** What everybody may see about their own rights. */
 function OwnRights() {
   const me = useMe();
@@ -77,10 +84,10 @@ function Users({ access }: { access: Access }) {
         columns={[
           {
             title: t("User"),
-            cell: x => <span class="strong">{x.name}</span>,
+            cell: x => <span class="strong user-name">{x.name}</span>,
             by: x => x.name,
           },
-          { title: t("Roles"), cell: x => x.roles.join(", ") || <span class="faint">–</span> },
+          { title: t("Roles"), cell: x => <NameList names={x.roles} /> },
           {
             title: t("Permissions"),
             phone: "whole",
@@ -154,8 +161,12 @@ function Roles({ access }: { access: Access }) {
         rows={rows}
         sortBy={t("Role")}
         columns={[
-          { title: t("Role"), cell: x => <span class="strong">{x.name}</span>, by: x => x.name },
-          { title: t("Users"), cell: x => x.users.join(", ") || <span class="faint">–</span> },
+          {
+            title: t("Role"),
+            cell: x => <span class="strong user-name">{x.name}</span>,
+            by: x => x.name,
+          },
+          { title: t("Users"), cell: x => <NameList names={x.users} /> },
           {
             title: t("Permissions"),
             phone: "whole",

@@ -115,7 +115,7 @@ export function HistoryPart(props: Props) {
               title: t("User"),
               cell: x => (
                 <>
-                  {x.srcUser}{" "}
+                  <span class="user-name">{x.srcUser}</span>{" "}
                   <span class="faint">{x.srcIp && <AddressLink address={x.srcIp} />}</span>
                   {x.approvedBy && (
                     <div class="soft">{sentence("approved by {0}", x.approvedBy)}</div>

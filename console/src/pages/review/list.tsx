@@ -57,7 +57,7 @@ const DraftTable = ({ rows }: { rows: DraftRow[] }) => (
         title: t("Author"),
         cell: x => (
           <>
-            {x.author}{" "}
+            <span class="user-name">{x.author}</span>{" "}
             <span class="faint">
               <When at={x.submittedAt} />
             </span>

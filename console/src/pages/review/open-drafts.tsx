@@ -12,7 +12,9 @@ export function OpenDrafts({ configKey }: { configKey: ConfigKey }) {
     <>
       {answer?.drafts.map(x => (
         <p key={x.id} class="row">
-          <a href={toDraft(x)}>{sentence("Draft {0} by {1}", x.id, x.author)}</a>
+          <a class="user-name" href={toDraft(x)}>
+            {sentence("Draft {0} by {1}", x.id, x.author)}
+          </a>
           <DraftState draft={x} />
           <span class="soft">{x.message}</span>
         </p>
