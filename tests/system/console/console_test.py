@@ -11,7 +11,13 @@ from tests.harness.processes import PROCESSES
 from tests.harness.program import main
 from tests.harness.sample import mall
 from tests.harness.sample.site import ADMIN, Site
-from tests.system.console import ai_resources, browser, company_users, other_site, own_features
+from tests.system.console import (
+    ai_resources,
+    browser,
+    company_users,
+    other_site,
+    own_features,
+)
 from tests.system.console.many_services import register_many
 from tests.system.console.names import REFUSING
 from tests.system.console.sdks import connect_sdks
