@@ -180,6 +180,8 @@ void end_logins(access_state& state, const std::string& name, std::int64_t at_ms
   if (auto link = state.accounts.find(name);
       link != state.accounts.end() && !is_unlinked(link->second))
     end(link->second);
+  else if (auto account = account_in(name); !account.empty())
+    end(account);
 }
 
 std::optional<std::string> apply(access_state& state, const change& x, std::int64_t at_ms) {

@@ -93,8 +93,7 @@ std::vector<std::string> access_view::names_of(const outside_user& who) const {
 /// Any name counts that an operator may know the user by, in any spelling.
 std::int64_t access_view::tokens_from_s(const outside_user& who) const {
   auto keys = who.other_names;
-  keys.insert(keys.end(),
-              {who.name, label_of(who), name_with_account(who.name, who.account), who.account});
+  keys.insert(keys.end(), {who.name, label_of(who), who.account});
   std::int64_t latest = 0;
   for (auto& key : keys)
     if (auto found = tokens_from_s_.find(folded_case(key)); found != tokens_from_s_.end())

@@ -36,6 +36,12 @@ bool are_comparable(std::string_view account, std::string_view other) {
   return !account.empty() && account.substr(0, source_chars) == other.substr(0, source_chars);
 }
 
+std::string account_in(std::string_view name) {
+  auto mark = name.rfind('#');
+  bool fits = mark != name.npos && name.size() - mark - 1 == source_chars + id_chars;
+  return fits ? std::string(name.substr(mark + 1)) : "";
+}
+
 std::string label_of(const outside_user& x) {
   auto suffix = name_with_account({}, x.account);
   return x.name.ends_with(suffix) ? x.name.substr(0, x.name.size() - suffix.size()) : x.name;

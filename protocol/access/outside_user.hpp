@@ -48,6 +48,9 @@ inline std::string name_with_account(const std::string& name, const std::string&
   return name + '#' + account;
 }
 
+/// The account at the end of such a name. Empty for other names.
+std::string account_in(std::string_view name);
+
 /// The name of the user without the account, see `name_with_account`.
 std::string label_of(const outside_user& x);
 
