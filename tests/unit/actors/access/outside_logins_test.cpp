@@ -53,6 +53,7 @@ struct company_node : http_node {
     opts.access.oidc.issuer = "https://id";
     opts.access.oidc.client_id = "nacre";
     opts.access.oidc.keys_seconds = 60;
+    opts.access.ldap.admin_group = opts.access.oidc.admin_roles = "root";
     return opts;
   }
 
@@ -74,8 +75,9 @@ struct company_node : http_node {
   std::string signed_by(const provider_key& key, const std::string& user) {
     auto now = to_ms(context->clock.wall()) / 1000;
     return "accessToken="
-           + key.token(R"({"iss":"https://id","aud":"nacre","sub":")" + user + R"(","iat":)"
-                       + std::to_string(now) + R"(,"exp":)" + std::to_string(now + 600) + '}');
+           + key.token(R"({"iss":"https://id","aud":"nacre","roles":"root","sub":")" + user
+                       + R"(","iat":)" + std::to_string(now) + R"(,"exp":)"
+                       + std::to_string(now + 600) + '}');
   }
 
   std::shared_ptr<scripted_servers> servers;
@@ -89,7 +91,7 @@ TEST_CASE("the answer of an LDAP server is remembered for a limited time") {
   const std::string login = "username=ann&password=right";
   auto first = node.send(login);
   REQUIRE(requests.size() == 1);
-  requests[0]({ldap_answer::kind::accepted, "", {"ldap:ann", {}}});
+  requests[0]({ldap_answer::kind::accepted, "", {"ldap:ann", {"root"}}});
   node.settle();
   CHECK(node.status(first) == 200);
   node.advance(20s);

@@ -34,7 +34,7 @@ struct asked_state {
 
   replicated_state state;
   std::uint64_t number = 0;
-  std::uint8_t rules = newest_rules;
+  std::uint8_t rules = baseline_rules;
 };
 
 override_change overlay(std::string id, override_change::kind how, metadata_map metadata,
@@ -306,6 +306,22 @@ TEST_CASE("commands that release 0.1.0 also applies have the same effect there")
   auto bytes = encode_request(x);
   CHECK(bytes.front() == 1);
   CHECK(decode_request(bytes).rules == 1);
+}
+
+TEST_CASE("a snapshot keeps the format of 0.2.0 until an entry has needed the new rules") {
+  const command removal = change_access{access::remove_user{"ldap:ann"}};
+  CHECK(has_new_rules(removal));
+  CHECK(!has_new_rules(change_access{access::remove_user{"ann"}}));
+  asked_state s;
+  CHECK(s.ask(removal).done.ok());
+  CHECK(s.state.save().front() == 12);
+  s.rules = newest_rules;
+  CHECK(s.ask(removal).done.ok());
+  auto saved = s.state.save();
+  CHECK(saved.front() == 13);
+  auto loaded = replicated_state::load(saved);
+  CHECK((loaded.used_level() == wire_level::release_0_3));
+  CHECK(loaded.save() == saved);
 }
 
 TEST_CASE("fields of an override that are set at the same time are all kept") {

@@ -158,7 +158,7 @@ TEST_CASE("each call requires what it declares") {
   }
 }
 
-TEST_CASE("each call requires the same of outside users as of local ones") {
+TEST_CASE("outside users need some permission, and then the same as local ones") {
   for (std::string type : {"ldap", "oidc"}) {
     auto opts = with_access();
     opts.access.type = type;
@@ -172,7 +172,12 @@ TEST_CASE("each call requires the same of outside users as of local ones") {
     auto& table = node.context->access.table;
     table.set(state);
     const std::pair<std::string, std::string> twins[] = {
-      {"lone", "other"}, {"all", "everything"}, {"ann", "dev"}, {"nacos", "root"}};
+      {"all", "everything"}, {"ann", "dev"}, {"nacos", "root"}};
+    auto stranger = node.token(table.identity_of({type + ":nacos", {"other"}}));
+    for (auto& x : all_requests())
+      if (x.needed.what != protection::kind::open)
+        CHECK_MESSAGE(node.result(stranger, x.method, x.target) == "authorization failed!",
+                      x.target);
     for (auto& twin : twins) {
       auto local = node.token(twin.first);
       auto outside = node.token(table.identity_of({type + ":nacos", {twin.second}}));

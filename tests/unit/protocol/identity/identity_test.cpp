@@ -1,5 +1,6 @@
 #include "config/company_logins.hpp"
 #include "config/service_url.hpp"
+#include "protocol/access/access_change.hpp"
 #include "protocol/access/access_view.hpp"
 #include "protocol/identity/code_flow.hpp"
 #include "protocol/identity/ldap_text.hpp"
@@ -97,21 +98,29 @@ TEST_CASE("incomplete settings are errors, and unsafe ones cause warnings") {
   x.type = "ldap";
   CHECK(complaint_about(x).starts_with("LDAP needs nacos.plugin.auth.ldap.base-dn"));
   x.ldap.base_dn = "dc=org";
+  CHECK(complaint_about(x).ends_with("add this line: nacre.auth.ldap.group-base-dn=dc=org"));
+  x.ldap.group_base_dn = "dc=org";
   x.ldap.user_dn = "cn=reader";
   CHECK(complaint_about(x).ends_with("needs nacos.plugin.auth.ldap.password"));
   x.ldap.password = "secret";
   CHECK(complaint_about(x).empty());
-  CHECK(company_login_warnings(x).empty());
-  x.ldap.urls = "ldap://ldap.example.org";
-  CHECK(company_login_warnings(x).size() == 1);
-  x.ldap.start_tls = true;
-  CHECK(company_login_warnings(x).empty());
+  x.ldap.urls = "ldap://127.0.0.2 ldaps://a.example.org ldap://b.example.org";
+  CHECK(complaint_about(x).ends_with("add this line: nacre.auth.ldap.start-tls=false"));
+  for (bool chosen : {false, true}) {
+    x.ldap.start_tls = chosen;
+    CHECK(complaint_about(x).empty());
+  }
   x.type = "oidc";
   CHECK(complaint_about(x).starts_with("OIDC needs nacos.plugin.auth.oidc.issuer-uri"));
   x.oidc.issuer = "http://id.example.org";
   CHECK(complaint_about(x).ends_with("client-id"));
+  x.oidc.client_id = "nacre";
+  CHECK(complaint_about(x).ends_with("add this line: nacos.plugin.auth.oidc.allow-http=true"));
+  x.oidc.allows_http = true;
+  CHECK(complaint_about(x).empty());
+  CHECK(company_login_warnings(x).empty());
   x.oidc.checks_audience = false;
-  CHECK(company_login_warnings(x).size() == 2);
+  CHECK(company_login_warnings(x).size() == 1);
 }
 
 TEST_CASE("a name can't change a filter or a distinguished name") {
@@ -224,8 +233,9 @@ TEST_CASE_FIXTURE(with_provider, "an ID token must belong to the login") {
 }
 
 TEST_CASE_FIXTURE(with_provider, "claims give the name and the groups") {
-  CHECK(with({{"preferred_username", R"("ann")"}, {"email", R"("a@b")"}}) == "oidc:ann");
-  CHECK(with({{"email", R"("a@b")"}, {"email_verified", "true"}}) == "oidc:a@b");
+  auto suffix = '#' + account_of("https://id.example.org", "17");
+  CHECK(with({{"preferred_username", R"("ann")"}, {"email", R"("a@b")"}}) == "oidc:ann" + suffix);
+  CHECK(with({{"email", R"("a@b")"}, {"email_verified", "true"}}) == "oidc:a@b" + suffix);
   CHECK(with({{"email", R"("a@b")"}}) == "oidc:17");
   CHECK(with({{"email", R"("a@b")"}, {"email_verified", "false"}}) == "oidc:17");
   CHECK(with({{"preferred_username", R"("a\nnacos-admin")"}}) == "token has no usable user name");
@@ -244,7 +254,9 @@ TEST_CASE_FIXTURE(with_provider, "claims that an administrator has chosen have n
     with({{"email", R"("boss")"}, {"email_verified", "true"}}).starts_with("token has no claim"));
   opts.name_claims = "upn, sub";
   CHECK(with({}) == "oidc:17");
+  CHECK(with({{"upn", R"("ann")"}}) == "oidc:ann");
   opts.roles_claim = "app_roles";
+  opts.admin_roles = "nacos-admin";
   CHECK(with({{"groups", R"(["nacos-admin","dev"])"}}) == "oidc:17 dev");
   opts.group_claims = "";
   CHECK(with({{"groups", R"(["dev"])"}, {"app_roles", R"([{"name":"nacos-admin"}])"}})
@@ -260,6 +272,47 @@ TEST_CASE_FIXTURE(with_provider, "other audiences can be listed, but other kinds
   for (auto [claim, value] : {std::pair("events", "{}"), std::pair("typ", R"("Refresh")"),
                               std::pair("tokenType", R"("refresh-token")")})
     CHECK(with({{claim, value}}).starts_with("token is a logout or refresh token"));
+}
+
+TEST_CASE_FIXTURE(with_provider, "a program can't use a person's login at another application") {
+  const std::pair other("azp", R"("shop")");
+  const std::pair session("sid", R"("s")");
+  const std::string refusal = "token belongs to a login at another application";
+  CHECK(with({other}) == "oidc:17");
+  CHECK(with({other, session}) == refusal);
+  CHECK(with({{"client_id", R"("shop")"}, {"auth_time", "900"}}) == refusal);
+  CHECK(with({{"azp", R"("nacre")"}, session}) == "oidc:17");
+  CHECK(with({other, session, {"sub", R"("shop")"}}) == "oidc:shop");
+  CHECK(with({other, session, {"preferred_username", R"("service-account-shop")"}})
+          .starts_with("oidc:service-account-shop#"));
+  opts.audiences = "nacre";
+  CHECK(with({other, session}) == "oidc:17");
+}
+
+TEST_CASE_FIXTURE(with_provider, "a program can't use an ID token") {
+  for (auto mark : {std::pair("typ", R"("ID")"), std::pair("token_use", R"("id")"),
+                    std::pair("at_hash", R"("h")"), std::pair("nonce", R"("n")")})
+    CHECK(with({mark}).starts_with("token is an ID token"));
+  CHECK(with({{"typ", R"("Bearer")"}, {"nonce", R"("n")"}}) == "oidc:17");
+  CHECK(with({{"nonce", R"("")"}}) == "oidc:17");
+}
+
+TEST_CASE("a removal ends the logins under each name and spelling of the account") {
+  auto state = std::make_shared<access_state>();
+  auto ann = account_of("issuer", "1");
+  auto other = account_of("issuer", "2");
+  auto valid_from = [&](const outside_user& x) {
+    return access_view(state).outsider(identity_of(x), {}).value().tokens_from_s;
+  };
+  state->accounts["oidc:Ann"] = ann;
+  access::end_logins(*state, "oidc:Ann", 7'500);
+  CHECK(valid_from({"oidc:renamed", {}, ann}) == 8);
+  CHECK(valid_from({name_with_account("oidc:ann", other), {}, other}) == 8);
+  CHECK(valid_from({"oidc:bob", {}, other}) == 0);
+  access::end_logins(*state, "oidc:Ann", 7'600);
+  CHECK(valid_from({"oidc:Ann", {}, ann}) == 9);
+  access::end_logins(*state, name_with_account("oidc:earlier", other), 9'500);
+  CHECK(valid_from({"oidc:bob", {}, other}) == 10);
 }
 
 TEST_CASE("the permissions of a name follow the account that it is linked to") {
@@ -302,6 +355,11 @@ TEST_CASE("a discovery document must name the issuer, and keep TLS") {
   CHECK(!is_usable("https://b", "https://b/keys"));
   CHECK(!is_usable("https://a", "http://a/keys"));
   CHECK(!is_usable("https://a", ""));
+  for (bool allows_http : {false, true})
+    CHECK(read_discovery(R"({"issuer":"http://localhost","jwks_uri":"http://b/keys"})",
+                         "http://localhost", allows_http)
+            .index()
+          == (allows_http ? 0 : 1));
 }
 
 TEST_CASE("the provider's login page gets neither the secret nor the verifier of a login") {
