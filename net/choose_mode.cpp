@@ -24,14 +24,13 @@ bool names_others(const configured_members& list, const options& opts,
 std::optional<ignored_members> doubt_own_name(const configured_members& list, const options& opts,
                                               const host_addresses& addresses) {
   const auto owner = owner_of(list.members[0], opts.server_ip, addresses);
-  const auto runs_alone =
-    "this node runs alone, because " + list.source + " has only the name " + list.members[0];
+  const auto only_name = list.source + " has only the name " + list.members[0];
   if (owner == name_owner::several_machines)
-    return ignored_members{list.source, runs_alone + ", which belongs to several machines",
+    return ignored_members{list.source, only_name + ", which belongs to several machines",
                            "list each node with an address of its own, and restart this node"};
   // This is no error, because the name of a container often gets its address a little later.
   if (owner == name_owner::unknown && opts.mode == node_mode::standalone)
-    return ignored_members{list.source, runs_alone + ", which has no address",
+    return ignored_members{list.source, only_name + ", which has no address",
                            "correct the name, or remove it", false};
   return std::nullopt;
 }
@@ -47,26 +46,24 @@ std::optional<ignored_members> find_ignored_members(const options& opts, bool mo
   if (mode_is_set) {
     if (!has_others)
       return std::nullopt;
-    return ignored_members{list.source,
-                           "this node ignores " + list.source + ", because its mode is standalone",
+    return ignored_members{list.source, "its mode is standalone, so it ignores " + list.source,
                            "remove that setting, or set --mode cluster", false};
   }
   if (list.is_address_server)
-    return ignored_members{list.source, "this node runs alone, and does not ask " + list.source,
+    return ignored_members{list.source, "its mode is not set, so it does not ask " + list.source,
                            std::string("set --mode cluster, and ") + restart};
   if (has_others) {
-    const auto runs_alone = "this node runs alone, although " + list.source + " names other nodes";
+    const auto others = list.source + " names other nodes";
     if (const auto missing = missing_identity(opts.cluster); !missing.empty())
       return ignored_members{list.source,
-                             runs_alone + ": a cluster needs a secret that all nodes share",
+                             others + ", but a cluster needs a secret that all nodes share",
                              "set " + missing + ", and " + restart};
-    return ignored_members{list.source, runs_alone + ": they were added after its start", restart,
+    return ignored_members{list.source, others + ", which were added after its start", restart,
                            true, true};
   }
   if (!list.problem.empty())
-    return ignored_members{
-      list.source, "this node runs alone, because " + list.source + " is invalid: " + list.problem,
-      std::string("correct it, and ") + restart};
+    return ignored_members{list.source, list.source + " is invalid: " + list.problem,
+                           std::string("correct it, and ") + restart};
   return list.members.empty() ? std::nullopt : doubt_own_name(list, opts, addresses);
 }
 
@@ -80,6 +77,10 @@ std::optional<ignored_members> choose_mode(options& opts, bool mode_is_set) {
     validate(opts);
     return std::nullopt;
   }
+  // Applications would be told that the configurations of the other nodes don't exist.
+  if (ignored && ignored->is_error)
+    throw config_error("the node doesn't start, because it would run alone: " + ignored->why
+                       + ". To change that, " + ignored->remedy);
   if (ignored)
     log_ignored_members(*ignored);
   return ignored;
@@ -87,7 +88,7 @@ std::optional<ignored_members> choose_mode(options& opts, bool mode_is_set) {
 
 void log_ignored_members(const ignored_members& x) {
   logs::cluster.log(x.is_error ? spdlog::level::err : spdlog::level::warn,
-                    "members-ignored: {}. To change that, {}", x.what, x.remedy);
+                    "members-ignored: {}. To change that, {}", x.what(), x.remedy);
 }
 
 } // namespace nacre

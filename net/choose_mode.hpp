@@ -17,8 +17,8 @@ find_ignored_members(const options& opts, bool mode_is_set,
                      const host_addresses& addresses = system_addresses());
 
 /// Decides for a node whose mode is not set: if its member list or file names other nodes, it is
-/// part of a cluster, as in Nacos' container image. Without the secret that nodes of a cluster
-/// share, it stays standalone. Call this at startup.
+/// part of a cluster, as in Nacos' container image. Call this at startup.
+/// @throws config_error if members are configured, but can't be used
 /// @returns which members are ignored. Not known yet in cluster mode
 std::optional<ignored_members> choose_mode(options& opts, bool mode_is_set);
 

@@ -148,7 +148,7 @@ private:
 
   void check_ignored_members() {
     if (auto x = node_.ignores_members.get())
-      all_.push_back({"members-ignored", x->is_error, self_, x->what, x->remedy});
+      all_.push_back({"members-ignored", x->is_error, self_, x->what(), x->remedy});
   }
 
   void check_draining() {
