@@ -233,7 +233,6 @@ bool node_process::start() {
   history_.emplace(context_->naming.history, opts.data_dir);
   time_.emplace(context_);
   services_.emplace(context_);
-  awaited_.emplace(context_);
   create_local_credential(*context_); // not before, as another node may use the folder
   start_actors();
   if (!wait_for_data())
@@ -327,7 +326,6 @@ void node_process::save_for_restart() {
     return;
   restart_files_saved_ = now;
   auto save = [this](const work_slot&) {
-    awaited_->save();
     time_->save();
     services_->save_if_due();
     saves_restart_files_ = false;

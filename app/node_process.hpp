@@ -11,7 +11,6 @@
 #include "actors/access/first_admin.hpp"
 #include "actors/api_environment.hpp"
 #include "actors/tables/history_file.hpp"
-#include "app/awaited_file.hpp"
 #include "app/cluster_part.hpp"
 #include "app/discovery_ports.hpp"
 #include "app/first_start.hpp"
@@ -75,7 +74,6 @@ private:
   std::optional<history_file> history_;
   std::optional<time_file> time_;
   std::optional<services_file> services_;
-  std::optional<awaited_file> awaited_;
   std::chrono::steady_clock::time_point disk_tended_{};
   std::chrono::steady_clock::time_point restart_files_saved_{};
   /// A disk that hangs must not fill the queue of `file_writes_`.

@@ -50,8 +50,6 @@ struct store_part {
   std::atomic<std::uint64_t> published_index{0};
   /// A copy of `store_view::standing` that requests can read without a lock.
   std::atomic<store_standing> standing{};
-  /// `store_view::awaited` of the last run. Set before the actors start.
-  data_holders awaited_before;
 
   /// The store was created by a start that had something to import. Set before the actors start.
   /// The `store` resets it if this node has joined a group that was founded without an import.

@@ -46,9 +46,7 @@ void store_state::start(node_context_ptr ctx) {
   if (context->cluster) {
     if (!context->store.is_shown)
       context->access.table.set_complete(false);
-    auto before = context->store.view.get();
-    members.emplace(context->cluster->self, context->options.cluster,
-                    before ? before->awaited : context->store.awaited_before);
+    members.emplace(context->cluster->self, context->options.cluster);
     list_members(); // a hello without a list would say that this node stops
   }
   send_to_writer(load_store{});

@@ -198,39 +198,37 @@ bool store_members::all_lack_history(steady_time now) const {
 
 // --- founding a group ---
 
+std::vector<std::string> store_members::silent(steady_time now) const {
+  std::vector<std::string> all;
+  for (auto& address : listed_)
+    if (auto x = stores_.find(address);
+        address != self_ && (x == stores_.end() || !is_fresh(x->second, now)))
+      all.push_back(address);
+  return all;
+}
+
 std::optional<raft::membership> store_members::founding(raft::member_id own, steady_time now,
-                                                        std::uint64_t seed) {
-  if (!holders_.empty() || any_has_leader(now)) {
-    agree_since_ = never;
+                                                        std::uint64_t seed) const {
+  if (!holders_.empty() || any_has_leader(now))
     return std::nullopt; // a group exists already
-  }
-  std::map<std::string, raft::member_id> agreeing{{self_, own}};
-  bool any_has_group = false;
+  if (!hears_all(now))
+    return std::nullopt; // a silent member may have data
+  std::map<std::string, raft::member_id> founders{{self_, own}};
   for (auto& [address, x] : stores_) {
-    if (!is_fresh(x, now))
-      continue;
     // A store that has voted in a group can't join until there is a leader, so don't wait for it.
     bool is_stuck = x.idle_since != never && now - x.idle_since >= blank_group_patience();
-    // Compare only the sizes, as nodes may list the same members by different names.
-    if (x.said.members.size() != listed_.size() || is_stuck)
+    if (is_stuck)
       continue;
-    agreeing[address] = x.id;
-    any_has_group |= x.group != 0; // that group may be about to elect a leader
+    if (x.group != 0)
+      return std::nullopt; // that group may be about to elect a leader
+    founders[address] = x.id;
   }
-  if (agreeing.size() <= listed_.size() / 2) {
-    agree_since_ = never;
-    return std::nullopt;
-  }
-  if (agree_since_ == never)
-    agree_since_ = now;
-  bool all = agreeing.size() == listed_.size() && !any_has_group;
-  bool is_first = agreeing.begin()->first == self_;
-  if (!is_first || (!all && now - agree_since_ < founding_patience))
+  if (founders.size() <= listed_.size() / 2 || founders.begin()->first != self_)
     return std::nullopt;
   raft::membership members;
   for (auto& address : listed_) {
-    auto known = agreeing.find(address);
-    members.voters.push_back(known != agreeing.end() ? known->second : ++seed);
+    auto known = founders.find(address);
+    members.voters.push_back(known != founders.end() ? known->second : ++seed);
   }
   return members;
 }

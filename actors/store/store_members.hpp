@@ -8,7 +8,6 @@
 #include <utility>
 #include <vector>
 
-#include "actors/tables/store_view.hpp"
 #include "config/options.hpp"
 #include "protocol/time.hpp"
 #include "protocol/wire/store_message.hpp"
@@ -26,8 +25,6 @@ namespace nacre {
 /// changes by one voter at a time.
 class store_members {
 public:
-  /// How long a majority waits for the other members before it founds a group without them.
-  static constexpr milliseconds founding_patience{5'000};
   /// How long a hello is valid.
   static constexpr milliseconds hello_term{3'000};
   /// After a node has announced that it stops, other hellos don't revoke this for a while: they may
@@ -57,8 +54,8 @@ public:
   };
 
   /// @param terms must outlive this object
-  store_members(std::string self, const cluster_options& terms, data_holders holders = {})
-    : self_(std::move(self)), terms_(terms), holders_(std::move(holders)) {}
+  store_members(std::string self, const cluster_options& terms)
+    : self_(std::move(self)), terms_(terms) {}
 
   /// @param addresses `host:port`, sorted, including this node
   /// @param gone the addresses of nodes that have stopped
@@ -86,7 +83,6 @@ public:
   /// sent another message, or at which it was until that was removed from the member list.
   std::string address_of(raft::member_id id) const;
   const std::map<std::string, known>& stores() const { return stores_; }
-  const data_holders& holders() const { return holders_; }
 
   // A store is reachable if a hello arrived recently.
 
@@ -97,6 +93,8 @@ public:
   /// Whether this node and all reachable ones are more than half of the listed nodes.
   bool hears_majority(steady_time now) const;
   bool hears_all(steady_time now) const { return reachable(now) + 1 >= listed_.size(); }
+  /// The addresses of the other listed nodes whose stores are not reachable.
+  std::vector<std::string> silent(steady_time now) const;
   /// Whether a listed node is known to have stopped or crashed.
   bool is_any_gone() const { return !gone_.empty(); }
   /// Whether that store is reachable and is not about to stop.
@@ -124,13 +122,13 @@ public:
   /// Whether all listed nodes are reachable, and none has the complete history.
   bool all_lack_history(steady_time now) const;
 
-  /// Returns the group that this node should offer, if it is the one to do so. Unreachable members
-  /// are represented by placeholder ids, so that a majority is always a majority of the list. There
-  /// is none while a member is known to have data. Call this regularly while this node belongs to
-  /// no group.
+  /// Returns the group that this node should offer, if it is the one to do so, and all listed
+  /// members have said that they are empty. Those that can't join yet are represented by
+  /// placeholder ids, so that a majority is always a majority of the list. Call this regularly
+  /// while this node belongs to no group.
   /// @param seed the placeholder ids are derived from it
   std::optional<raft::membership> founding(raft::member_id own, steady_time now,
-                                           std::uint64_t seed);
+                                           std::uint64_t seed) const;
 
   /// The address of a store whose group this node should join, giving up its own group without
   /// data. A group with data wins, then the one with more members, then the lower number. Empty if
@@ -196,8 +194,8 @@ private:
   std::set<std::string> gone_;
   /// Other nodes, by address.
   std::map<std::string, known> stores_;
-  /// Unlike `stores_`, this includes members from before a restart.
-  data_holders holders_;
+  /// The group of each member whose last hello reported data, by address.
+  std::map<std::string, std::uint64_t> holders_;
   /// The store that last sent a message from an address.
   std::map<std::string, raft::member_id> senders_;
   /// Stores whose address was taken over, and by which store. The value is `nobody` if the node was
@@ -207,8 +205,6 @@ private:
   std::map<std::string, absent_store> absent_;
   /// Members of the group that are at no listed address, and since when.
   std::map<raft::member_id, steady_time> homeless_;
-  /// Since when a majority has been ready to found a group.
-  steady_time agree_since_ = never;
   std::uint64_t own_missing_ = 0;
 };
 

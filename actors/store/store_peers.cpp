@@ -82,9 +82,7 @@ void store_state::list_members() {
 }
 
 void store_state::greet(const std::string& address) {
-  auto listed = leaving.is_announced                ? std::vector<std::string>()
-                : awaits_other_than(identity.group) ? std::vector{context->cluster->self}
-                                                    : members->listed();
+  auto listed = leaving.is_announced ? std::vector<std::string>() : members->listed();
   store_hello hello{std::move(listed), has_no_data(), leader()};
   if (send(address, store_hello_with_report{std::move(hello), own_contents()}))
     greeted.insert(address);
@@ -175,9 +173,6 @@ void store_state::join_anew() {
 }
 
 void store_state::found(std::uint64_t group, raft::membership group_members) {
-  // Nodes that are absent from the start have no data that a newer level could break.
-  if (context->cluster && !group_members.voters.empty())
-    context->cluster->assume_level(context->cluster->now()->common_level(node_level));
   founding = found_store{identity.self, group, std::move(group_members), left_group};
   core.reset();
   disk.round = nullptr;

@@ -21,7 +21,7 @@ constexpr milliseconds leader_patience{3'000};
 constexpr milliseconds first_leader_patience{10'000};
 
 /// If no node has had a leader for this time, this node counts as ready without one. It waits
-/// longer if it reaches a majority, as they are likely to elect a leader soon.
+/// longer if it reaches enough nodes to elect a leader, or to found a group.
 constexpr milliseconds lonely_patience{5'000};
 constexpr milliseconds beginning_patience{30'000};
 
@@ -30,15 +30,6 @@ constexpr milliseconds lag_patience{3'000};
 
 /// On a full disk, some writes succeed between those that fail.
 constexpr milliseconds disk_probation{5'000};
-
-/// After a restart, a node knows silent members only by the spelling on its own list.
-data_holders as_listed(const data_holders& holders, const cluster_view& view) {
-  data_holders result;
-  for (auto& [address, group] : holders)
-    if (auto* x = view.find(address))
-      result[x->listed_as.empty() ? address : x->listed_as] = group;
-  return result;
-}
 
 } // namespace
 
@@ -93,8 +84,8 @@ void store_state::note_participation(steady_time now) {
 }
 
 void store_state::note_facts(steady_time now) {
-  auto patience =
-    members->hears_majority(now) ? outlasting_election(beginning_patience) : lonely_patience;
+  bool may_elect = core ? members->hears_majority(now) : members->hears_all(now);
+  auto patience = may_elect ? outlasting_election(beginning_patience) : lonely_patience;
   auto& x = facts;
   x.has_data = !has_no_data();
   x.has_whole_state = has_whole_state() || !holds(store_rule::refuse_when_incomplete);
@@ -110,7 +101,6 @@ void store_state::note_facts(steady_time now) {
   x.reaches_leader = members->any_has_leader(now);
   x.reaches_data = members->any_keeps_something(now);
   x.reaches_rival = !members->rival(identity.group, now).empty();
-  x.knows_data = !members->holders().empty();
   x.knows_data_elsewhere = !members->data_elsewhere(identity.group, now).empty();
   x.is_in_majority = members->is_in_majority(identity.group);
   x.rival_has_majority = !members->rival_with_majority(identity.group).empty();
@@ -174,7 +164,7 @@ std::string store_state::members_concerned(steady_time now) const {
       return members->rival_with_majority(identity.group);
     case waiting:
     case starting_to_wait:
-      return join_list(members->holders(), ", ", [](auto& x) { return x.first; });
+      return join_list(members->silent(now), ", ");
     default:
       return lag.wanted.address;
   }
@@ -228,8 +218,6 @@ void store_state::publish_view() {
   x.ready = standing().is_ready;
   x.standing_text = what_of(x.standing, members_concerned(now));
   add_problem(x);
-  if (members && has_no_data())
-    x.awaited = as_listed(members->holders(), *context->cluster->now());
   if (core) {
     x.group = identity.group;
     x.term = core->term();

@@ -20,16 +20,15 @@ constexpr auto choose_data =
 constexpr auto await_leader =
   "wait. It catches up when it reaches a Raft leader, and can write to its disk";
 constexpr auto start_them =
-  "start the nodes that it waits for. To start anew without their data, start them with empty data "
-  "folders, or remove them from the member lists. Running applications then delete their copies of "
-  "configurations";
+  "start the nodes that it waits for. To form a new, empty cluster without them, remove them from "
+  "the member lists. Running applications then delete their copies of configurations";
 
 constexpr auto two_clusters = "{} belongs to another cluster, and both clusters have data";
 constexpr auto too_few_left = "more than half of the voters have lost their disks or are not "
                               "listed, so no leader can be elected";
 constexpr auto is_older = "its replicated data is older than that of {}";
 constexpr auto has_nothing = "it has not received the replicated data from a Raft leader yet";
-constexpr auto has_seen_data = "it has no data, and waits for {}, where it has seen data";
+constexpr auto may_have_data = "it has no data, and waits for {}, which may have some";
 constexpr auto left_behind =
   "{} belongs to another cluster, which has most nodes, and the cluster of this node has no leader";
 constexpr auto leader_lacks = "the leader lacks changes that this node has confirmed, because "
@@ -50,8 +49,8 @@ const auto standings = [] {
     {"catching-up",      users, false, false,  false,  is_older, await_leader},
     {"empty",            none,  true,  false,  false,  has_nothing, await_leader},
     {"receiving",        none,  false, false,  false,  has_nothing, await_leader},
-    {"waiting",          none,  true,  false,  false,  has_seen_data, start_them},
-    {"starting-to-wait", none,  false, false,  false,  has_seen_data, start_them},
+    {"waiting",          none,  true,  false,  false,  may_have_data, start_them},
+    {"starting-to-wait", none,  false, false,  false,  may_have_data, start_them},
     {"outdated",         none,  false, false,  true,   left_behind, empty_or_recover},
     {"diverged",         none,  false, false,  true,   leader_lacks, empty_it},
   });
@@ -74,7 +73,7 @@ store_standing standing_of(const store_facts& x) {
   // A node can't catch up without a leader, so it must not block the start of the next member. An
   // empty node stays unready once all members run, because another restart could erase the data.
   if (!x.has_whole_state || (!x.has_data && x.knows_data_elsewhere)) {
-    if (!x.has_data && x.knows_data && !x.reaches_data)
+    if (!x.has_data && !x.reaches_all && !x.reaches_data && !x.reaches_leader)
       return is_settled ? waiting : starting_to_wait;
     bool may_get_data = x.reaches_data && (x.reaches_leader || x.reaches_all);
     return is_settled && !may_get_data ? empty : receiving;

@@ -37,7 +37,6 @@ struct store_facts {
 
   // These follow from the last hello of each member, so they hold while the member is silent.
 
-  bool knows_data = false;
   /// It knows a rival, and reaches no member with the data of its own group.
   bool knows_data_elsewhere = false;
   /// More than half of the listed nodes are in its group.

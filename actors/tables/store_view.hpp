@@ -12,9 +12,6 @@ namespace nacre {
 
 enum class store_standing : std::uint8_t;
 
-/// Maps the address of each member whose last hello reported data to the group of that member.
-using data_holders = std::map<std::string, std::uint64_t>;
-
 inline constexpr std::chrono::minutes lost_leadership_term{10};
 
 /// The state of the Raft group as this node knows it. Immutable, published by the `store` actor for
@@ -42,8 +39,6 @@ struct store_view {
   /// Why this node can't work with its group, and how an operator can fix it. Empty if it can.
   std::string problem = {};
   std::string remedy = {};
-  /// The members with data, as the member list spells them. Empty if this node has data itself.
-  data_holders awaited = {};
 
   /// All voters, and how many the member list promises. Both 0 until this node knows its group.
   std::size_t voter_count = 0;

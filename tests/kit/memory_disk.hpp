@@ -10,7 +10,6 @@
 #include "actors/store/config_archive.hpp"
 #include "actors/store/sqlite_statement.hpp"
 #include "actors/store/store_disk.hpp"
-#include "actors/tables/store_view.hpp"
 
 namespace nacre::test {
 
@@ -19,9 +18,6 @@ enum class disk_write : std::uint8_t { round, snapshot, configs };
 /// A disk in memory that survives restarts of a node and can fail.
 class memory_disk final : public store_disk {
 public:
-  /// The file `members-with-data`.
-  data_holders awaited;
-
   std::optional<stored_contents> load() override {
     if (!is_full)
       check();

@@ -53,8 +53,6 @@ void simulated_cluster::save_for_restarts() {
       if (auto time = x.context->clock.common.saved(x.context->clock.steady()))
         x.time = time;
       x.services.update(*x.context);
-      if (auto group = x.context->store.view.get())
-        x.disk->awaited = group->awaited;
     }
 }
 
@@ -84,7 +82,6 @@ void simulated_cluster::start(std::size_t i, const std::vector<std::size_t>& lis
   if (!is_standalone)
     join_cluster(i, members);
   x.context->store.disk = x.disk;
-  x.context->store.awaited_before = x.disk->awaited;
   x.context->prober = x.prober;
   x.context->run_id = rng();
   x.context->bridges.network = nacos;

@@ -124,7 +124,6 @@ TEST_CASE("empty nodes that have seen data found no group, until an operator giv
   }
   CHECK(cluster.becomes(1, "current"));
   CHECK(cluster.becomes(2, "current"));
-  CHECK(cluster.view_of(1).awaited.empty());
 }
 
 TEST_CASE("a new node doesn't count a node that waits for data") {

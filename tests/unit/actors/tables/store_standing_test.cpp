@@ -13,14 +13,21 @@ using namespace nacre;
 namespace {
 
 constexpr bool store_facts::*all_facts[] = {
-  &store_facts::has_data,           &store_facts::has_whole_state,
-  &store_facts::is_behind,          &store_facts::has_joined,
-  &store_facts::loads_contents,     &store_facts::is_leaderless,
-  &store_facts::lacks_voters,       &store_facts::reaches_all,
-  &store_facts::reaches_leader,     &store_facts::reaches_data,
-  &store_facts::reaches_rival,      &store_facts::has_diverged,
-  &store_facts::knows_data,         &store_facts::knows_data_elsewhere,
-  &store_facts::rival_has_majority, &store_facts::is_in_majority,
+  &store_facts::has_data,
+  &store_facts::has_whole_state,
+  &store_facts::is_behind,
+  &store_facts::has_joined,
+  &store_facts::loads_contents,
+  &store_facts::is_leaderless,
+  &store_facts::lacks_voters,
+  &store_facts::reaches_all,
+  &store_facts::reaches_leader,
+  &store_facts::reaches_data,
+  &store_facts::reaches_rival,
+  &store_facts::has_diverged,
+  &store_facts::knows_data_elsewhere,
+  &store_facts::rival_has_majority,
+  &store_facts::is_in_majority,
 };
 static_assert(std::size(all_facts) == sizeof(store_facts), "the test must know each fact");
 
@@ -95,11 +102,12 @@ TEST_CASE("a node advises to empty it only if the cluster has continued without 
 
 TEST_CASE("an empty node says whom it waits for, whether it is ready or not") {
   require_for_all_facts([](auto& x, auto& row) {
-    bool waits = lacks_state(x) && !x.has_data && x.knows_data && !x.reaches_data;
+    bool waits =
+      lacks_state(x) && !x.has_data && !x.reaches_all && !x.reaches_data && !x.reaches_leader;
     return (row.what.find("waits for") != std::string::npos) == (waits && !x.has_diverged);
   });
   CHECK(what_of(store_standing::waiting, "a:1, {}:2")
-        == "it has no data, and waits for a:1, {}:2, where it has seen data");
+        == "it has no data, and waits for a:1, {}:2, which may have some");
 }
 
 TEST_CASE("each state can be reached, and has a remedy if it is a problem") {
