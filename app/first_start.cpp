@@ -1,6 +1,8 @@
 #include "app/first_start.hpp"
 
 #include "actors/store/durable_files.hpp"
+#include "config/config_error.hpp"
+#include "config/nacos_database.hpp"
 #include "config/secret_file.hpp"
 #include "config/visible_text.hpp"
 #include "import/import_paths.hpp"
@@ -61,6 +63,12 @@ first_start::first_start(node_context_ptr node, bool is_new, const std::string& 
   auto& opts = node_->options;
   node_->has_nacos_folder = is_nacos_folder(opts.data_dir);
   bool has_sources = !read_import_paths(opts.initial_import).empty() || node_->has_nacos_folder;
+  // Applications would be told that their configurations don't exist.
+  node_->store.only_joins = is_new && !has_sources && opts.names_database;
+  if (node_->store.only_joins && !node_->cluster)
+    throw config_error("the settings name a database of Nacos, which nacre doesn't read, and this "
+                       "node has no data. To change that, "
+                       + std::string(remedy_for_database));
   if (is_new && has_sources) {
     write_secret_file(mark_,
                       "This store was created for an import. The store says whether it is done.\n");

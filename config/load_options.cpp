@@ -209,8 +209,10 @@ public:
     validate(values_);
     values_.access.is_unset = !assigned_.contains("nacos.core.auth.enabled");
     auto lines = warnings();
-    if (auto line = warning_about_database(); !line.empty())
+    if (auto line = warning_about_database(); !line.empty()) {
       lines.insert(lines.begin(), line);
+      values_.names_database = true;
+    }
     return {std::move(values_), std::move(lines), {}, mode_is_set()};
   }
 

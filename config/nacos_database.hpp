@@ -3,6 +3,7 @@
 #include "config/placeholders.hpp"
 
 #include <string>
+#include <string_view>
 
 namespace nacre {
 
@@ -10,5 +11,11 @@ namespace nacre {
 /// them looks as if they were lost. Empty if Nacos uses no database with these settings.
 /// @param is_standalone whether the settings say so. A cluster of Nacos has another default
 std::string database_warning(const placeholder_lookup& settings, bool is_standalone);
+
+/// For a new node that has nothing to import.
+inline constexpr std::string_view remedy_for_database =
+  "name a dump of that database in nacre.import.initial. To start empty, remove the settings of "
+  "the "
+  "database, such as spring.sql.init.platform or SPRING_DATASOURCE_PLATFORM";
 
 } // namespace nacre

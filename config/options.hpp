@@ -128,7 +128,7 @@ struct connection_options : grpc_tls_options {
 struct health_options {
   std::string denied_networks;
   std::string allowed_networks;
-  bool resolve_names = false;
+  bool resolve_names = true;
   std::size_t probes_max = 1024;
   unsigned suspicious_percent = 80;
   /// With fewer targets or clients than this, all failures are believed. Users can't change it.
@@ -394,6 +394,8 @@ struct options {
   std::string container_layer;
   /// `import/import_paths.hpp` reads it.
   std::string initial_import;
+  /// The settings say that Nacos keeps its configurations in a database.
+  bool names_database = false;
   std::string server_ip;
   std::int32_t snowflake_worker = -1;
   std::size_t actor_threads = 0;

@@ -50,6 +50,9 @@ struct store_part {
   std::atomic<std::uint64_t> published_index{0};
   /// A copy of `store_view::standing` that requests can read without a lock.
   std::atomic<store_standing> standing{};
+  /// Whether the node founds no group, because its settings say that the data is in a database. Set
+  /// before the actors start.
+  bool only_joins = false;
 
   /// The store was created by a start that had something to import. Set before the actors start.
   /// The `store` resets it if this node has joined a group that was founded without an import.

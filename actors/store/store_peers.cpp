@@ -188,6 +188,8 @@ void store_state::begin_a_group() {
     return;
   if (core && never_voted() && now - without_leader_since >= members->blank_group_patience())
     return leave_group("it has not elected a leader in time");
+  if (!core && context->store.only_joins)
+    return;
   if (!core) {
     if (auto voters = members->founding(identity.self, now, random())) {
       auto group = random_id();

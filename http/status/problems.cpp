@@ -8,7 +8,9 @@
 #include "actors/limit_figures.hpp"
 #include "actors/open_bridge.hpp"
 #include "actors/tables/store_standing.hpp"
+#include "config/nacos_database.hpp"
 #include "config/version.hpp"
+#include "config/visible_text.hpp"
 #include "http/metrics/disk_space.hpp"
 #include "http/server/server_status.hpp"
 #include "http/status/certificate_problems.hpp"
@@ -119,6 +121,13 @@ private:
     if (auto why = why_no_requests(node_); why != obstacle::none)
       error("not-ready", self_, "it does not serve clients: " + describe(why, node_),
             "wait if it has just started, otherwise see its log");
+    else if (auto group = node_.store.view.get();
+             node_.store.only_joins && group && group->group == 0)
+      error(
+        "configs-unavailable", self_,
+        "it has no data, and forms no new cluster, because its settings name a database of Nacos",
+        "start the nodes of an existing cluster. For a new one, "
+          + std::string(remedy_for_database));
     else if (auto lack = why_no_configs(node_);
              lack == obstacle::importing || (lack != obstacle::none && !standing.is_conflict))
       error("configs-unavailable", self_, "it serves no configurations: " + describe(lack, node_),
