@@ -192,6 +192,7 @@ using config_listeners_actor = caf::typed_actor<
   caf::reacts_to<listen_to_configs>,
   caf::reacts_to<poll_configs>,
   caf::reacts_to<release_polls>,
+  caf::reacts_to<became_current>,
   caf::reacts_to<config_data_changed>,
   caf::reacts_to<config_push_answered>,
   caf::reacts_to<listening_client_gone>,

@@ -131,6 +131,8 @@ obstacle why_no_configs(const node_context& node) {
                                         : obstacle::none;
 }
 
+bool may_be_outdated(const node_context& node) { return node.cluster && !node.store.was_current; }
+
 obstacle why_no_bridges(const node_context& node) {
   auto why = why_no_requests(node);
   return only_if(why != obstacle::loading_sites, why);

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 
 #include "actors/node_context.hpp"
 #include "protocol/nacos/warm_up_callers.hpp"
@@ -46,6 +47,14 @@ obstacle why_no_requests(const node_context& node);
 /// Configurations and the AI registry, in addition to the above. Ephemeral instances don't need the
 /// replicated state.
 obstacle why_no_configs(const node_context& node);
+
+/// Whether this member has had no leader since its start. It serves the configurations that it has,
+/// so that applications can start. But it must not say that one is missing or has changed: running
+/// applications may have a newer state.
+bool may_be_outdated(const node_context& node);
+
+inline constexpr std::string_view existence_unknown =
+  "this node has had no Raft leader since its start, so it may lack recent changes";
 
 /// Bridges copy only this site's data, so they don't wait for other sites.
 obstacle why_no_bridges(const node_context& node);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/cluster/readiness.hpp"
 #include "actors/may_push.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/configs/label_rule.hpp"
@@ -128,6 +129,8 @@ void config_listeners_state::on(listen_to_configs& msg) {
     // Compare after adding the listener. Otherwise, a change in between would get lost.
     clients[x.key].insert(client);
     auto visible = visible_version(reader_of(*client), x.key);
+    if (may_be_outdated(*context))
+      visible.md5 = x.md5;
     if (visible.md5 != x.md5)
       write_changed(changed, x);
     auto [i, is_new] = client->configs.try_emplace(std::move(x.key));
@@ -162,6 +165,8 @@ void config_listeners_state::on(const listening_client_gone& msg) {
 }
 
 void config_listeners_state::notify_of_change(const connection_ptr& client, const config_key& key) {
+  if (may_be_outdated(*context))
+    return;
   auto& x = client->configs.at(key);
   auto visible = visible_version(reader_of(*client), key);
   auto before = counted(x);
@@ -221,7 +226,7 @@ void config_listeners_state::on(poll_configs& msg) {
   std::string changed;
   for (auto& x : msg.configs) {
     auto visible = visible_version({.ip = msg.ip, .tag = msg.tag}, x.key);
-    if (visible.md5 != x.md5)
+    if (visible.md5 != x.md5 && !may_be_outdated(*context))
       changed += poll_text(x);
     x.sees_gray = visible.is_gray;
   }
@@ -255,7 +260,16 @@ void config_listeners_state::on(const release_polls&) {
 
 // --- changes ---
 
+void config_listeners_state::on(const became_current&) {
+  for (auto& [key, listeners] : clients)
+    for (auto& client : listeners)
+      notify_of_change(client, key);
+  on(release_polls{});
+}
+
 void config_listeners_state::on(const config_data_changed& msg) {
+  if (may_be_outdated(*context))
+    return;
   if (auto i = clients.find(msg.key); i != clients.end())
     for (auto& client : i->second) {
       if (auto& x = client->configs.at(msg.key); msg.was_missing)

@@ -28,6 +28,7 @@ struct config_listeners_state : actor_state {
   void on(listen_to_configs& msg);
   void on(poll_configs& msg);
   void on(const release_polls& msg);
+  void on(const became_current& msg);
   void on(const config_data_changed& msg);
   void on(const config_push_answered& msg);
   void on(const listening_client_gone& msg);

@@ -56,6 +56,9 @@ struct poll_configs {
 /// Ends all long polls as if their time had passed. Clients then poll again, maybe another node.
 struct release_polls {};
 
+/// `may_be_outdated` has ended, so listeners can be told what differs.
+struct became_current {};
+
 /// Queries return a new version.
 struct config_data_changed {
   static constexpr const char* event = "LocalDataChangeEvent";

@@ -2,6 +2,7 @@
 #include "actors/ai/agents.hpp"
 #include "actors/ai/mcp_servers.hpp"
 #include "actors/ai/resource_reads.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/configs/read_config.hpp"
 #include "grpc/sdk/rpc_handler.hpp"
 #include "protocol/ai/version_content.hpp"
@@ -66,7 +67,10 @@ void answer_query(const rpc_call& call, std::string_view response, std::string_v
   } catch (const missing_content& lacking) {
     return call.reply(failure(response, rpc_error::server_error, lacking.what()));
   }
-  if (auto* failed = std::get_if<ai::error>(&x))
+  auto* failed = std::get_if<ai::error>(&x);
+  if (failed && failed->status == 404 && may_be_outdated(call.context()))
+    return call.reply(failure(response, rpc_error::server_error, existence_unknown));
+  if (failed)
     return call.reply(refusal_of(response, *failed));
   call.reply(response, success_body('"' + std::string(field) + "\":" + std::get<std::string>(x)));
 }

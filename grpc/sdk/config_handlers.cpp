@@ -1,5 +1,6 @@
 // Configurations over gRPC (Nacos `config.server.remote`).
 #include "actors/access/authenticate.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/configs/checked_publish.hpp"
 #include "actors/configs/read_config.hpp"
 #include "grpc/sdk/rpc_handler.hpp"
@@ -94,6 +95,9 @@ void query_config(const rpc_call& call, const config_request& request) {
                     .labels = &call.client->info.labels};
   auto entry = node.configs.table.find(request.key());
   auto visible = visible_to(who, entry.get());
+  if (!visible.version && may_be_outdated(node))
+    return call.reply(
+      failure(config_query_response, 400, existence_unknown, config_query_defaults));
   if (!visible.version) {
     node.bridges.missing.note(request.key());
     return call.reply(not_found(request));

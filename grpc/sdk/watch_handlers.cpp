@@ -1,5 +1,6 @@
 // Fuzzy watches of services and of configurations (Nacos `NamingFuzzyWatchRequestHandler`,
 // `ConfigFuzzyWatchRequestHandler`).
+#include "actors/cluster/readiness.hpp"
 #include "grpc/sdk/rpc_handler.hpp"
 #include "protocol/nacos/naming_response.hpp"
 #include "protocol/text/text.hpp"
@@ -17,6 +18,8 @@ void change_watch(const rpc_call& call, fuzzy_watch_request& request) {
   bool starts = request.watch_type == "WATCH";
   if (!starts && request.watch_type != "CANCEL_WATCH")
     call.refuse(400, "Unsupported watch type " + shortened(request.watch_type, 128));
+  if (starts && Kind == watch_kind::configs && may_be_outdated(call.context()))
+    return call.reply(failure(watch_response(Kind), rpc_error::server_error, existence_unknown));
   auto answer = call.later([](const outcome& done) -> rpc_reply {
     if (done.ok())
       return {watch_response(Kind), success_body()};

@@ -56,6 +56,11 @@ std::optional<reply> refuse_unready(const http_call& c) {
   return result_error(503, result_code::server_error, unready_text(c, {"STARTING", false}, why));
 }
 
+void require_current_data(const http_call& c) {
+  if (may_be_outdated(c.context()))
+    throw refusal{result_error(503, result_code::server_error, existence_unknown)};
+}
+
 std::optional<reply> read_service_name(http_call& c) {
   auto given = c.params.find("serviceName");
   if (!given || given->empty())

@@ -18,6 +18,9 @@ std::optional<reply> revise_traffic(const http_call& c);
 /// `/v1/ns`.
 std::optional<reply> refuse_unready(const http_call& c);
 
+/// Call this before an answer says that a configuration doesn't exist. @throws refusal
+void require_current_data(const http_call& c);
+
 /// Sets `c.v1_service` from `serviceName` and `groupName` (Nacos `ServiceNameFilter`).
 std::optional<reply> read_service_name(http_call& c);
 

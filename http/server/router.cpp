@@ -214,6 +214,8 @@ std::optional<reply> router::call(http_call& c, const api_call& found, detours m
   } catch (const ai::not_in_memory&) {
     return enqueue(c, made, costs.queue);
   } catch (const ai::error& x) {
+    if (x.status == 404)
+      require_current_data(c);
     throw refusal{
       explained_error(static_cast<unsigned>(x.status), static_cast<result_code>(x.code), x.text)};
   } catch (const missing_content& lacking) {

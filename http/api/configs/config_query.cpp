@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "http/api/configs/config_call.hpp"
+#include "http/server/filters.hpp"
 #include "http/server/http_date.hpp"
 #include "protocol/text/text.hpp"
 
@@ -105,6 +106,7 @@ std::optional<reply> query_config(http_call& c) {
   auto entry = c.context().configs.table.find(required_config(c));
   auto visible = visible_to(http_config_reader(c).who, entry.get());
   if (!visible.version) {
+    require_current_data(c);
     c.context().bridges.missing.note(required_config(c));
     return no_config(c);
   }

@@ -10,6 +10,7 @@
 #include "http/api/configs/config_transfer.hpp"
 #include "http/api/pages.hpp"
 #include "http/api/spring_parameters.hpp"
+#include "http/server/filters.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/text/text.hpp"
 
@@ -39,6 +40,7 @@ void write_content(json_writer& out, const http_call& c, const config_version& v
 std::optional<reply> show_config(http_call& c) {
   auto entry = c.context().configs.table.find(required_config(c));
   if (!entry || !entry->formal) {
+    require_current_data(c);
     if (c.row->is_v3())
       c.refuse(result_code::resource_not_found, "Config not exist, please publish Config first.",
                404);
