@@ -25,7 +25,8 @@ void append(std::string& list, const std::string& item) {
 }
 
 std::string no_such_user(const call& c) {
-  return "there is no user " + in_quotes(c["USER"]) + ", see nacre users";
+  return (has_outside_prefix(c["USER"]) ? "there is no entry " : "there is no user ")
+         + in_quotes(c["USER"]) + ", see nacre users";
 }
 
 /// A removal that has nothing to remove succeeds, so that a script can run twice.
@@ -118,14 +119,14 @@ void remove_user(call& c) {
   json_answer answer(c.node().send("DELETE", "/v3/auth/user", {{"username", c["USER"]}}));
   if (existed)
     c.out << "user removed: " << name << '\n';
+  else
+    warn_of_nothing_to_remove(no_such_user(c));
   if (answer.root()["data"].string() == phrases::logins_ended)
     c.out << "logins ended: " << name << '\n';
   else if (is_outside_person(c["USER"])) // 0.2.0 can't end them
-    std::cerr << "warning: the user's tokens stay valid. Run this command again when all nodes are "
-                 "running with a release after 0.2.0"
+    std::cerr << "warning: the user's tokens stay valid. Ending them needs this kind of company "
+                 "login, and a release after 0.2.0 on all nodes"
               << std::endl;
-  else if (!existed)
-    warn_of_nothing_to_remove(no_such_user(c));
   // Also without the user, as an earlier run may have stopped here.
   if (auto others = users_with_role(c.node(), c["USER"]); others.empty())
     remove_own_permissions(c.node(), c["USER"], c.out);

@@ -23,6 +23,9 @@ struct propose {
   ticket_ptr answer;
   /// All nodes find out that the change is needed, but only the leader proposes it.
   bool by_leader_only = false;
+  /// Applies `replicated::newest_rules` if all members know them. Only for changes whose result
+  /// depends on that, so that 0.2.0 can read the log for as long as possible.
+  bool wants_new_rules = false;
 };
 
 /// Committed changes are visible to queries, up to this entry of the log.

@@ -4,6 +4,7 @@
 #include <array>
 #include <set>
 
+#include "protocol/access/outside_user.hpp"
 #include "protocol/model/naming_rules.hpp"
 #include "protocol/model/override_change.hpp"
 #include "protocol/review/direct_change.hpp"

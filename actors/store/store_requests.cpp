@@ -54,7 +54,7 @@ void store_state::on(propose& msg) {
   x.by = std::move(msg.by);
   x.at_ms = to_ms(context->clock.agreed());
   x.what = std::move(msg.what);
-  if (replicated::has_new_rules(x.what) && members_understand(node_level, context->cluster))
+  if (msg.wants_new_rules && members_understand(node_level, context->cluster))
     x.rules = replicated::newest_rules;
   auto request = encode_request(x);
   if (request.size() > request_bytes_max)

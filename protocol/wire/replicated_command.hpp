@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "protocol/access/access_change.hpp"
-#include "protocol/access/outside_user.hpp"
 #include "protocol/bridge/bridge_state.hpp"
 #include "protocol/configs/config_change.hpp"
 #include "protocol/model/instance.hpp"
@@ -331,17 +330,6 @@ inline needed_level needs_of(const command& x) {
 inline constexpr std::uint8_t newest_rules = 3;
 /// The newest rules that 0.2.0 knows.
 inline constexpr std::uint8_t baseline_rules = 2;
-
-/// Whether the newest rules change the result. Other commands keep `baseline_rules`, so that 0.2.0
-/// can read a log for as long as possible.
-inline bool has_new_rules(const command& x) {
-  if (auto* change = std::get_if<change_access>(&x)) {
-    auto* removal = std::get_if<access::remove_user>(&change->what);
-    return removal && is_outside_person(removal->name);
-  }
-  auto* change = std::get_if<change_bridge>(&x);
-  return change && std::holds_alternative<bridges::remove_link>(change->what);
-}
 
 /// A command with its origin. If it is sent more than once, it is applied only once.
 struct request {

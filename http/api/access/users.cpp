@@ -58,14 +58,19 @@ std::optional<reply> change_password(http_call& c) {
 
 std::optional<reply> delete_user(http_call& c) {
   auto name = required_text(c, "username");
-  std::string text = "delete user ok!";
-  if (is_outside_person(name)) {
+  auto& node = c.context();
+  auto& opts = node.options.access;
+  // 0.2.0 can't end the logins of a company's user.
+  bool ends_logins = opts.has_company_login() && name.starts_with(opts.type + ':')
+                     && members_understand(node_level, node.cluster);
+  if (ends_logins)
     name = new_name(c, "username"); // the store keeps it
-    // 0.2.0 can't end the logins of such a user.
-    if (members_understand(node_level, c.context().cluster))
-      text = phrases::logins_ended;
-  }
-  return change_and_answer(c, access::remove_user{std::move(name)}, std::move(text));
+  send_change(node,
+              {.what = replicated::change_access{access::remove_user{std::move(name)}},
+               .by = c.asked_by(),
+               .answer = later_text(c, ends_logins ? phrases::logins_ended : "delete user ok!"),
+               .wants_new_rules = ends_logins});
+  return std::nullopt;
 }
 
 std::optional<reply> unlink_account(http_call& c) {

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "actors/base/joined_tickets.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "actors/open_bridge.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
@@ -134,7 +135,20 @@ std::optional<reply> add_bridge(http_call& c) {
 }
 
 std::optional<reply> remove_bridge(http_call& c) {
-  return change(c, bridges::remove_link{known_link(c, *c.context().bridges.state.get()).name});
+  auto& node = c.context();
+  bridges::remove_link removal{known_link(c, *node.bridges.state.get()).name};
+  // Nacos can't know a key that the cluster has created.
+  auto& opts = node.options.access;
+  bool may_share_key = !opts.token_key.empty() || !opts.previous_token_key.empty();
+  if (may_share_key && !members_understand(node_level, node.cluster))
+    return report_or_error({ec::unavailable,
+                            "0.2.0 can't end the logins of Nacos. First run all nodes with a later "
+                            "release. Until then, you can pause the bridge"});
+  send_change(node, {.what = replicated::change_bridge{std::move(removal)},
+                     .by = c.asked_by(),
+                     .answer = c.later(bridge_changed),
+                     .wants_new_rules = may_share_key});
+  return std::nullopt;
 }
 
 std::optional<reply> pause_bridge(http_call& c) {

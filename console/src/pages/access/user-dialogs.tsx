@@ -202,7 +202,7 @@ export function RemoveUser({ user, access }: { user: User; access: Access }) {
         else
           say(
             sentence(
-              "Deleted {0}, but their logins stay valid, because not all nodes run a release after 0.2.0.",
+              "Deleted {0}. Ending their logins needs this kind of company login, and a release after 0.2.0 on all nodes.",
               user.name,
             ),
           );

@@ -310,8 +310,6 @@ TEST_CASE("commands that release 0.1.0 also applies have the same effect there")
 
 TEST_CASE("a snapshot keeps the format of 0.2.0 until an entry has needed the new rules") {
   const command removal = change_access{access::remove_user{"ldap:ann"}};
-  CHECK(has_new_rules(removal));
-  CHECK(!has_new_rules(change_access{access::remove_user{"ann"}}));
   asked_state s;
   CHECK(s.ask(removal).done.ok());
   CHECK(s.state.save().front() == 12);
