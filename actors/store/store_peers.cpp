@@ -90,9 +90,9 @@ void store_state::greet(const std::string& address) {
     greeted.erase(address);
 }
 
-/// After a restart, members that are down can't report their level.
+/// After a restart, members that are down can't report their level. It falls during a rollback.
 void store_state::store_level() {
-  if (auto level = context->cluster->common_level(); core && level > stored_level)
+  if (auto level = context->cluster->common_level(); core && level != stored_level)
     send_to_writer(write_level{stored_level = level});
 }
 
