@@ -12,6 +12,10 @@ x-node: &node
     NACOS_AUTH_IDENTITY_KEY: x-nacre-node
     NACOS_AUTH_IDENTITY_VALUE: ${CLUSTER_SECRET:?put CLUSTER_SECRET=... into .env}
     NACOS_AUTH_ENABLE: ${NACOS_AUTH_ENABLE:?put NACOS_AUTH_ENABLE=true into .env, or false if the cluster has run without logins}
+    # Only the build needs these, and their URLs may contain passwords.
+    BASE_IMAGE: ""
+    DEBIAN_MIRROR: ""
+    NPM_MIRROR: ""
 
 services:
   nacre1:

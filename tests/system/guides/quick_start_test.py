@@ -36,6 +36,13 @@ def test_a_new_cluster_gets_one_secret_and_logins(run):
         check(re.fullmatch(re.escape(settings) + ADDED, text), repr(text))
 
 
+def test_the_nodes_get_no_addresses_of_mirrors(_run):
+    compose = (ROOT / "deploy/compose.yaml").read_text()
+    (mirrors,) = blocks_in("container.md", "Mirrors")
+    environment = compose.split("\n  environment:\n")[1].split("\n\n")[0]
+    check_equal(re.findall(r'(?m)^    (\w+): ""$', environment), re.findall(r"(?m)^(\w+)=", mirrors), "blank variables")
+
+
 def test_the_readme_has_the_same_commands(_run):
     check(START in (ROOT / "README.md").read_text(), f"README.md lacks:\n{START}")
 

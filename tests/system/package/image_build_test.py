@@ -84,7 +84,9 @@ class Site:
         (start,) = blocks_in("container.md", "A cluster with Docker Compose")
         execute("bash", "-e", "-c", start.replace("docker compose", ": "), cwd=self.clone)
         config = execute(self.run.options.compose, "config", "--format", "json", cwd=self.clone / "deploy")
-        build = json.loads(config)["services"]["nacre1"]["build"]
+        services = json.loads(config)["services"]
+        check(not any(MIRROR_HOST in str(x["environment"]) for x in services.values()), "a node gets a mirror's URL")
+        build = services["nacre1"]["build"]
         arguments = [f"--build-arg={name}={value}" for name, value in build["args"].items()]
         # The compiler's cache only saves time: it has no downloads.
         compiled = self.run.options.downloads / "image-ccache"
