@@ -11,9 +11,9 @@ namespace nacre {
 /// The groups of one user.
 struct ldap_groups {
   std::vector<std::string> dns;
-  /// The values of their `cn` that no other group has.
+  /// The values of their `cn` that no group without this user has.
   std::vector<std::string> names;
-  /// Those that another group has too, so that they stand for neither.
+  /// The other ones.
   std::vector<std::string> ambiguous_names;
 };
 

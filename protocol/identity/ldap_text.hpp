@@ -34,9 +34,12 @@ std::string user_filter(const ldap_options& opts, std::string_view name);
 /// @param names all names of the user, as the entry spells them
 std::string group_filter(const ldap_options& opts, std::string_view dn,
                          const std::vector<std::string>& names);
-/// Finds the groups that have one of these names. People may be able to change their own entries,
-/// so those don't count.
-std::string namesake_filter(std::span<const std::string> names);
+/// Finds the groups that have one of these names, even empty ones.
+/// @param own_filter the result of `group_filter`
+std::string namesake_filter(std::span<const std::string> names, const std::string& own_filter);
+
+/// Whether entries with this `objectClass` describe people.
+bool is_class_of_people(std::string_view object_class);
 
 /// The names of a user in nacre, without their prefix. Servers ignore case and some spaces, so this
 /// takes the spelling of the entry. The order doesn't depend on which name was typed.
