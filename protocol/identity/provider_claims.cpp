@@ -10,6 +10,9 @@ namespace nacre {
 
 namespace {
 
+/// Leaves room for the account in the name of an entry.
+constexpr std::size_t label_bytes_max = 150;
+
 constexpr std::string_view usual_name_claims = "preferred_username,email,sub";
 
 /// Dots lead into objects, unless a claim has the whole name.
@@ -91,7 +94,7 @@ std::variant<outside_user, std::string_view> user_in_claims(const std::vector<st
   // Users may be able to choose all other claims (OpenID Connect Core §5.7). Some providers even
   // call an address verified that they have never checked.
   if (opts.name_claims.empty() && name != subject) {
-    user.name = name_with_account(user.name, user.account);
+    user.name = name_with_account(shortened(user.name, label_bytes_max), user.account);
     user.other_names.push_back(std::string(oidc_prefix).append(subject));
   }
   for (auto& claims : of_user)

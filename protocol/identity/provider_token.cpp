@@ -40,6 +40,12 @@ bool is_login_elsewhere(const json_value& claims, const oidc_options& opts) {
          && (claims["sid"] || claims["session_state"] || claims["auth_time"]);
 }
 
+/// Whether the operator has said that tokens for this audience count.
+bool has_listed_audience(const json_value& claims, const oidc_options& opts) {
+  auto listed = listed_in_option(opts.audiences);
+  return std::ranges::find_first_of(listed, claim_texts(claims["aud"])) != listed.end();
+}
+
 /// @returns an error text, or an empty one
 std::string_view check_audience(const json_value& claims, const oidc_options& opts,
                                 token_use::kind use) {
@@ -53,8 +59,7 @@ std::string_view check_audience(const json_value& claims, const oidc_options& op
     return is_listed(opts.client_id) && party.value_or(opts.client_id) == opts.client_id
              ? ""
              : other_audience;
-  if (use == token_use::kind::access || !opts.checks_audience
-      || std::ranges::any_of(listed_in_option(opts.audiences), is_listed))
+  if (use == token_use::kind::access || !opts.checks_audience || has_listed_audience(claims, opts))
     return {};
   if (!is_listed(opts.client_id) && party != opts.client_id)
     return other_audience;
@@ -136,7 +141,9 @@ verify_provider_token(std::string_view token, const std::vector<public_key>& key
     return error;
   if (!is_for_logins(header.root(), claims))
     return "token is a logout or refresh token, expected an access token"sv;
-  if (use.what == token_use::kind::request && is_id_token(header.root(), claims))
+  // Dex has no other kind of access token.
+  if (use.what == token_use::kind::request && is_id_token(header.root(), claims)
+      && !has_listed_audience(claims, opts))
     return "token is an ID token, expected an access token"sv;
   auto key_id = header.root()["kid"].string();
   auto signature = from_base64(token.substr(last + 1)).value_or("");

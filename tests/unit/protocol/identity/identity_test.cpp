@@ -236,6 +236,7 @@ TEST_CASE_FIXTURE(with_provider, "claims give the name and the groups") {
   auto suffix = '#' + account_of("https://id.example.org", "17");
   CHECK(with({{"preferred_username", R"("ann")"}, {"email", R"("a@b")"}}) == "oidc:ann" + suffix);
   CHECK(with({{"email", R"("a@b")"}, {"email_verified", "true"}}) == "oidc:a@b" + suffix);
+  CHECK(!access::check_name(with({{"preferred_username", '"' + std::string(190, 'a') + '"'}})));
   CHECK(with({{"email", R"("a@b")"}}) == "oidc:17");
   CHECK(with({{"email", R"("a@b")"}, {"email_verified", "false"}}) == "oidc:17");
   CHECK(with({{"preferred_username", R"("a\nnacos-admin")"}}) == "token has no usable user name");
@@ -295,6 +296,8 @@ TEST_CASE_FIXTURE(with_provider, "a program can't use an ID token") {
     CHECK(with({mark}).starts_with("token is an ID token"));
   CHECK(with({{"typ", R"("Bearer")"}, {"nonce", R"("n")"}}) == "oidc:17");
   CHECK(with({{"nonce", R"("")"}}) == "oidc:17");
+  opts.audiences = "nacre";
+  CHECK(with({{"at_hash", R"("h")"}}) == "oidc:17");
 }
 
 TEST_CASE("a removal ends the logins under each name and spelling of the account") {
