@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/cluster/cluster_context.hpp"
 #include "config/visible_text.hpp"
 #include "logging/logs.hpp"
+#include "protocol/configs/config_rules.hpp"
 #include "protocol/configs/content_format.hpp"
 #include "protocol/configs/named_content.hpp"
 #include "protocol/text/text.hpp"
@@ -33,6 +35,20 @@ bool has_known_content(const configs::publish& x, const config_entry* entry) {
   const auto* gray = entry->gray(x.gray);
   return is_content_of(entry->formal, x.content)
          || (gray && is_content_of(gray->version, x.content));
+}
+
+/// Whether `x` changes a detail of the formal version. SDKs send the type `text` unless their
+/// caller names one.
+bool edits_details(const configs::publish& x, const config_entry* entry) {
+  return entry && std::ranges::any_of(detail_names, [&](std::string name) {
+           auto given = x.details.find(name);
+           if (given == x.details.end())
+             return false;
+           if (name != "type")
+             return given->second != entry->formal.detail(name);
+           auto type = known_type(given->second);
+           return type != "text" && type != entry->formal.type();
+         });
 }
 
 /// One request from its arrival until it is proposed or refused.
@@ -84,7 +100,9 @@ private:
     bool is_broken = found.what == syntax::verdict::kind::broken;
     // Running applications ignore a file that they can't read, so a rollout would pass its checks.
     bool starts_rollout = publish().gray == rollout_name && !request_.is_forced;
-    if (is_broken && (may_refuse() || starts_rollout))
+    // A mistake can lie beyond a limit. Syntax that only Spring reads comes with its place.
+    bool is_at_limit = found.what == unchecked.what && found.line == 0;
+    if ((is_broken && starts_rollout) || ((is_broken || is_at_limit) && may_refuse()))
       return complete(
         request_.change.answer,
         {ec::illegal_value, report(counts.refused, found, "refused").append(force_hint)});
@@ -129,8 +147,13 @@ void send_checked(const api_environment& env, checked_publish x) {
   auto& node = *env.context;
   const auto& publish = publish_in(x.change.what);
   auto entry = node.configs.table.find(publish.key);
-  if (x.warning && std::holds_alternative<replicated::change_config>(x.change.what))
-    *x.warning = rollout_warning(publish, entry.get());
+  if (std::holds_alternative<replicated::change_config>(x.change.what)) {
+    auto rollout =
+      effect_on_rollout(node, publish, entry.get(), !edits_details(publish, entry.get()));
+    x.change.wants_new_rules = rollout.needs_new_rules;
+    if (x.warning)
+      *x.warning = std::move(rollout.warning);
+  }
   auto format = format_of(publish, entry.get());
   if (!format || has_known_content(publish, entry.get()))
     return send_change(node, std::move(x.change));
@@ -150,15 +173,19 @@ bool refuses_broken(const node_context& node, std::string_view namespace_id) {
                              [&](auto x) { return x == "*" || x == namespace_id; });
 }
 
-std::string rollout_warning(const configs::publish& x, const config_entry* entry) {
+rollout_effect effect_on_rollout(const node_context& node, const configs::publish& x,
+                                 const config_entry* entry, bool is_way_back) {
   const auto* rollout = entry && x.gray.empty() ? entry->gray(rollout_name) : nullptr;
   if (!rollout)
     return {};
   auto name = "rollout " + std::to_string(rollout->version.number);
-  if (is_content_of(entry->formal, x.content) && entry->formal.encrypted_key == x.encrypted_key)
-    return "the content is unchanged, so " + name
-           + " stays open. To go back, stop it with nacre rollouts stop";
-  return "this change has ended " + name;
+  bool is_unchanged =
+    is_content_of(entry->formal, x.content) && entry->formal.encrypted_key == x.encrypted_key;
+  // 0.2.0 ends a rollout only if the content changes.
+  if (is_unchanged && !(is_way_back && members_understand(node_level, node.cluster)))
+    return {"the content is unchanged, so " + name
+            + " stays open. To go back, stop it with nacre rollouts stop"};
+  return {"this change has ended " + name, is_unchanged};
 }
 
 } // namespace nacre

@@ -27,8 +27,17 @@ void send_checked(const api_environment& env, checked_publish x);
 /// Whether `nacre.configs.refuse-broken` names this namespace.
 bool refuses_broken(const node_context& node, std::string_view namespace_id);
 
-/// A warning that says whether `x` ends the open rollout. Empty without one, or for a gray version.
+struct rollout_effect {
+  /// Says whether the rollout ends. Empty without one, or for a gray version.
+  std::string warning;
+  /// See `propose::wants_new_rules`.
+  bool needs_new_rules = false;
+};
+
+/// What a caller's publish does to the open rollout.
 /// @param entry may be null
-std::string rollout_warning(const configs::publish& x, const config_entry* entry);
+/// @param is_way_back whether the formal content, published again, is meant to replace the rollout
+rollout_effect effect_on_rollout(const node_context& node, const configs::publish& x,
+                                 const config_entry* entry, bool is_way_back);
 
 } // namespace nacre

@@ -382,7 +382,10 @@ public:
     if (auto why = reviews::refusal_of(*state_.reviews_, x.what, from_.by, &state_.configs_))
       return {ec::review_refused, std::move(*why)};
     reviews::remove_approver(x.what);
-    auto result = configs::apply(state_.configs_, std::move(x.what), from_.at_ms);
+    auto* publish = from_.rules >= 3 ? std::get_if<configs::publish>(&x.what) : nullptr;
+    auto result = publish
+                    ? configs::apply_over_rollout(state_.configs_, std::move(*publish), from_.at_ms)
+                    : configs::apply(state_.configs_, std::move(x.what), from_.at_ms);
     if (auto* changed = std::get_if<configs::effect>(&result.effect)) {
       result.text = changed->started_rollout();
       out_.change = std::move(*changed);

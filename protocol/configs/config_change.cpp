@@ -79,7 +79,11 @@ result missing_part() {
   return failure(result::code::incomplete, "a part of the content is missing, try again");
 }
 
-result run(config_state& state, publish& x, std::int64_t at_ms, bool is_copy = false) {
+enum class publish_kind : std::uint8_t { plain, copy, over_rollout };
+
+result run(config_state& state, publish& x, std::int64_t at_ms,
+           publish_kind kind = publish_kind::plain) {
+  bool is_copy = kind == publish_kind::copy;
   if (!take_upload(state, x))
     return missing_part();
   auto known = state.entries.find(x.key);
@@ -113,7 +117,8 @@ result run(config_state& state, publish& x, std::int64_t at_ms, bool is_copy = f
   version->ip = x.ip;
   version->modified_ms = at_ms;
   std::vector<config_event> events;
-  if (is_news && x.gray.empty() && next->gray(rollout_name) != nullptr)
+  if ((is_news || kind == publish_kind::over_rollout) && x.gray.empty()
+      && next->gray(rollout_name) != nullptr)
     events.push_back(
       end_rollout(state, *next, {x.key, {}, x.user, x.ip}, rollout_end::replaced, at_ms));
   if (is_news) {
@@ -299,7 +304,11 @@ result apply(config_state& state, change x, std::int64_t at_ms) {
 }
 
 result apply_copy(config_state& state, publish x, std::int64_t at_ms) {
-  return run(state, x, at_ms, true);
+  return run(state, x, at_ms, publish_kind::copy);
+}
+
+result apply_over_rollout(config_state& state, publish x, std::int64_t at_ms) {
+  return run(state, x, at_ms, publish_kind::over_rollout);
 }
 
 } // namespace nacre::configs

@@ -187,4 +187,7 @@ result apply(config_state& state, change x, std::int64_t at_ms);
 /// The same for a version of another site, which gets exactly the details of `x`.
 result apply_copy(config_state& state, publish x, std::int64_t at_ms);
 
+/// The same for a publish that ends the open rollout even if the formal content stays the same.
+result apply_over_rollout(config_state& state, publish x, std::int64_t at_ms);
+
 } // namespace nacre::configs

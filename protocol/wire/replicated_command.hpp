@@ -326,7 +326,7 @@ inline needed_level needs_of(const command& x) {
 /// - 2: changing settings doesn't change the kind of a service with persistent instances, and
 ///   `pushVersion` replaces only the version of the same SDK
 /// - 3: removing a user of LDAP or OIDC ends their logins, and removing the last bridge those of
-///   Nacos
+///   Nacos. A formal publish ends the rollout even if its content is the same
 inline constexpr std::uint8_t newest_rules = 3;
 /// The newest rules that 0.2.0 knows.
 inline constexpr std::uint8_t baseline_rules = 2;

@@ -229,9 +229,13 @@ std::optional<reply> publish_again(http_call& c, const config_event& x,
     again.tag = x.gray.substr(tag_prefix.size());
   }
   auto change = required_own_publish(c, std::move(again));
-  auto warning = std::make_shared<std::string>(
-    rollout_warning(change, c.context().configs.table.find(x.key).get()));
-  send_change(c, std::move(change), c.later(with_warning(std::move(warning), restored_reply)));
+  auto& node = c.context();
+  auto rollout = effect_on_rollout(node, change, node.configs.table.find(x.key).get(), true);
+  auto warning = std::make_shared<std::string>(std::move(rollout.warning));
+  send_change(node, {.what = replicated::change_config{std::move(change)},
+                     .by = c.asked_by(),
+                     .answer = c.later(with_warning(std::move(warning), restored_reply)),
+                     .wants_new_rules = rollout.needs_new_rules});
   return std::nullopt;
 }
 
