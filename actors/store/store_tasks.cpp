@@ -317,8 +317,21 @@ store_gaps write_backup(const sound_store& from, const scratch_folder& scratch,
   return gaps;
 }
 
+/// Somebody may have rejected or withdrawn these drafts after the backup.
+void fail_overdue_drafts(replicated_state& state, const store_identity& identity, wall_time now) {
+  replicated::request x{.session = identity.self, .by = {}, .at_ms = to_ms(now), .what = {}};
+  auto reviews = state.reviews();
+  for (auto& [id, draft] : reviews.drafts)
+    if (draft->at == config_draft::stage::scheduled && draft->publish_ms <= x.at_ms) {
+      x.answered_below = ++x.number;
+      x.what = replicated::change_review{
+        reviews::publish_due{id, "its time had passed when a backup was restored"}};
+      state.apply(x, 0);
+    }
+}
+
 store_gaps restore_into(const fs::path& folder, const fs::path& file,
-                        const store_identity& identity, if_incomplete how) {
+                        const store_identity& identity, wall_time now, if_incomplete how) {
   bool fits = require_space_to_restore(size_of_store(file), folder);
   scratch_folder copy(fits ? folder / "store.restoring" : reading_place());
   scratch_folder fresh(folder / "store.restoring");
@@ -326,6 +339,7 @@ store_gaps restore_into(const fs::path& folder, const fs::path& file,
   auto gaps = gaps_of(backup);
   if (!gaps.contents.empty() && how == if_incomplete::refuse)
     return gaps;
+  fail_overdue_drafts(backup.state, identity, now);
   write_fresh_store(fresh.path(), backup, identity);
   for (auto name : {"store.db", "store.db.mark"})
     take_owner_of(folder, fresh.path() / name);
@@ -386,7 +400,8 @@ store_gaps back_up_store(const std::function<void(const fs::path&)>& fetch,
 }
 
 store_gaps restore_store(const fs::path& file, const fs::path& folder,
-                         const store_identity& identity, bool replace, if_incomplete how) {
+                         const store_identity& identity, bool replace, if_incomplete how,
+                         wall_time now) {
   if (has_store(folder) && !replace)
     throw store_error(folder.string() + " already has a store; --replace moves it to a subfolder");
   auto created = create_folders(folder);
@@ -396,7 +411,7 @@ store_gaps restore_store(const fs::path& file, const fs::path& folder,
       fs::remove(*last, in_use);
   };
   try {
-    auto gaps = restore_into(folder, file, identity, how);
+    auto gaps = restore_into(folder, file, identity, now, how);
     remove_if_empty();
     return gaps;
   } catch (...) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "actors/store/store_disk.hpp"
+#include "protocol/time.hpp"
 
 /// The commands `nacre backup`, `nacre restore`, `nacre store check` and `nacre store show`. They
 /// read a copy of the store, so a node may use the folder meanwhile, and nothing in it changes. All
@@ -67,8 +68,9 @@ void check_contents(const stored_contents& found);
 /// owner of the folder, even if root restores them.
 /// @param identity random numbers for the new member and its group
 /// @param replace whether an existing store may be replaced
+/// @param now scheduled drafts whose time has passed are marked as failed
 store_gaps restore_store(const std::filesystem::path& file, const std::filesystem::path& folder,
                          const store_identity& identity, bool replace,
-                         if_incomplete how = if_incomplete::refuse);
+                         if_incomplete how = if_incomplete::refuse, wall_time now = {});
 
 } // namespace nacre
