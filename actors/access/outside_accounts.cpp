@@ -64,7 +64,7 @@ void log_unexpected_permissions(const node_context& node, const outside_user& wh
                     "too many. Let it send only those of this application, or use roles",
                     name);
   if (all == 0 && is_news("nothing"))
-    logs::auth.info("login-without-groups {}: only an entry for this name gives permissions", name);
+    logs::auth.info("login-without-groups {}: only an entry for this user gives permissions", name);
 }
 
 } // namespace

@@ -90,6 +90,7 @@ public:
     check_published_passwords();
     check_open_bridges();
     check_login_provider();
+    check_oidc_entries();
     check_refused_requests();
     check_withheld_pushes();
     add_discovery_problems(all_, node_, self_);
@@ -344,6 +345,23 @@ private:
         "clients such as " + client
           + " miss changes, because their token is revoked or they lack a permission",
         "restart these applications with a valid login. The log names each with pushes-withheld");
+  }
+
+  /// Such an entry looks as if it gave permissions.
+  void check_oidc_entries() {
+    auto& opts = node_.options.access;
+    auto& state = node_.access.table.now().view.state();
+    if (!opts.uses_oidc() || !opts.oidc.name_claims.empty())
+      return;
+    auto unused = std::ranges::find_if(state.roles, [&](auto& x) {
+      return x.first.starts_with(oidc_prefix) && account_in(x.first).empty()
+             && !state.accounts.contains(x.first);
+    });
+    if (unused != state.roles.end())
+      warning("oidc-entry-unused", self_,
+              "the entry " + unused->first + " applies to nobody, unless that is a user's sub",
+              "give the permissions to the full name that the user sees after a login. If users "
+              "can't choose their names, set nacos.plugin.auth.oidc.username-claim");
   }
 
   void check_login_provider() {
