@@ -49,8 +49,24 @@ void store_state::start(node_context_ptr ctx) {
     members.emplace(context->cluster->self, context->options.cluster);
     list_members(); // a hello without a list would say that this node stops
   }
+  self->set_exit_handler([this](const caf::exit_msg& msg) {
+    if (msg.reason != caf::exit_reason::user_shutdown || !context->stopping)
+      return self->quit(msg.reason);
+    leaving.is_ending = true;
+    end_when_written();
+  });
   send_to_writer(load_store{});
   schedule_tick();
+}
+
+/// After its stop, the node may start alone, and must show what it has shown before.
+void store_state::end_when_written() {
+  if (!leaving.is_ending)
+    return;
+  if (core && disk.failure.empty())
+    send_to_disk();
+  if (!core || !disk.round || !disk.failure.empty())
+    self->quit(caf::exit_reason::user_shutdown);
 }
 
 void store_state::schedule_tick() {
@@ -248,8 +264,7 @@ void store_state::send_to_disk() {
   if (disk.round)
     return;
   auto now = context->clock.steady();
-  // After its stop, the node may start alone, and must show what it has shown before.
-  auto round = core->take_round(leaving.is_announced || disk.commit_is_due(now));
+  auto round = core->take_round(leaving.is_ending || disk.commit_is_due(now));
   if (!round)
     return;
   if (round->state) {
@@ -280,6 +295,7 @@ void store_state::on(const round_written& msg) {
   }
   core->on_persisted(msg.number);
   work();
+  end_when_written();
 }
 
 void store_state::disk_works() {
@@ -383,6 +399,7 @@ milliseconds store_state::outlasting_election(milliseconds usual) const {
 
 void store_state::on(const caf::tick_atom&) {
   schedule_tick();
+  end_when_written();
   auto now = context->clock.steady();
   expire(now);
   if (leader() != raft::nobody)

@@ -90,6 +90,7 @@ private:
     self->send(context->store.writer.get(), std::move(message));
   }
   void send_to_disk();
+  void end_when_written();
   void disk_works();
   void disk_fails(const std::string& why);
   void schedule_tick();
@@ -263,6 +264,8 @@ private:
     ticket_ptr answer;
     /// Whether hellos say that this node stops. They do from then on.
     bool is_announced = false;
+    /// The actor ends when the disk has its commit index, or fails.
+    bool is_ending = false;
     bool is_logged = false;
     steady_time began = never;
     /// The committed group, and when it last changed.
