@@ -341,6 +341,7 @@ void store_state::on(const ask_disk_again&) {
     send_to_writer(*step);
   stored_level = wire_level::none; // it is written again
   history.is_writing = false;      // the rows are requested again
+  history.part = {};
   if (!history.gap.empty())
     send_to_writer(write_history{{}, {}, history.gap});
   if (disk.snapshot && !disk.snapshot_waits_for)

@@ -290,6 +290,12 @@ private:
   struct {
     /// Changes whose rows are not on the disk. Another node must send them.
     config_gap gap;
+    /// What is left of the newest part of the gap, which is copied first. Empty between two parts.
+    config_gap part;
+    /// The gap without that part.
+    config_gap older;
+    /// A member that lacks history itself has answered.
+    bool is_partial = false;
     steady_time asked = never;
     /// Requests without an answer. Each selects the next member.
     std::size_t silences = 0;

@@ -3,12 +3,16 @@
 #include "actors/store/config_archive.hpp"
 #include "actors/store/store.hpp"
 #include "actors/store/store_rules.hpp"
+#include "logging/logs.hpp"
 
 namespace nacre {
 
 namespace {
 
 constexpr milliseconds trim_interval{600'000};
+
+/// A source sends the oldest rows of a request first. Going back needs the newest changes.
+constexpr std::uint64_t changes_per_part = 1'000;
 
 } // namespace
 
@@ -32,6 +36,7 @@ void store_state::note_missing_history(const replicated_state& next) {
   if (history.gap.empty())
     history.gap.after = config_archive::end_of(known);
   history.gap.until = until;
+  history.part = {};
   send_to_writer(write_history{{}, {}, history.gap});
 }
 
@@ -45,15 +50,26 @@ void store_state::ask_for_history(steady_time now) {
     return;
   if (std::exchange(history.asked, now) != never)
     ++history.silences;
-  send(sources[history.silences % sources.size()], store_config_request{history.gap});
+  if (history.part.empty()) {
+    auto& gap = history.gap;
+    bool is_long = gap.until > config_archive::first_in(gap) + changes_per_part;
+    history.older = is_long ? config_gap{gap.after, gap.until - changes_per_part} : config_gap{};
+    history.part =
+      is_long ? config_gap{config_archive::end_of(history.older.until), gap.until} : gap;
+  }
+  send(sources[history.silences % sources.size()], store_config_request{history.part});
 }
 
 void store_state::take_history(store_config_answer& x) {
-  if (history.gap.empty() || history.is_writing || x.gap != history.gap)
+  if (history.part.empty() || history.is_writing || x.gap != history.part)
     return;
-  auto left = x.rows.empty() ? config_gap{} : config_gap{x.rows.back().place, x.gap.until};
+  history.is_partial = history.is_partial || members->all_lack_history(context->clock.steady());
+  history.part = x.rows.empty() ? config_gap{} : config_gap{x.rows.back().place, x.gap.until};
+  auto left = history.part.empty()    ? history.older
+              : history.older.empty() ? history.part
+                                      : history.gap;
   history.is_writing = true;
-  send_to_writer(write_history{x.gap, std::move(x.rows), left});
+  send_to_writer(write_history{history.gap, std::move(x.rows), left});
 }
 
 void store_state::on(const history_written& msg) {
@@ -65,7 +81,13 @@ void store_state::on(const history_written& msg) {
   history.asked = never;
   if (msg.gap == history.gap)
     history.gap = msg.left;
-  ask_for_history(context->clock.steady());
+  if (!history.gap.empty())
+    return ask_for_history(context->clock.steady());
+  if (std::exchange(history.is_partial, false))
+    logs::store.error("history-lost: no member has the complete history of configurations, so this "
+                      "node stops asking for it");
+  else
+    logs::store.info("history-copied");
 }
 
 } // namespace nacre

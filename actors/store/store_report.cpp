@@ -249,6 +249,7 @@ void store_state::add_contents(store_view& x) const {
   x.missing_contents = configs.missing.size();
   x.missing_names = configs.missing.names(names_max);
   x.awaits_contents = configs.missing.is_any_awaited();
+  x.lacks_history = !history.gap.empty() && members && members->listed().size() > 1;
   if (!members || has_no_data())
     return;
   auto now = context->clock.steady();

@@ -53,6 +53,8 @@ struct store_view {
   std::vector<std::string> missing_names = {};
   /// Whether a reachable member may have some of them.
   bool awaits_contents = false;
+  /// Whether this node has yet to copy a part of the history from another member.
+  bool lacks_history = false;
 
   /// Another member that lacks data.
   struct incomplete_member {

@@ -139,6 +139,10 @@ void add_store_problems(std::vector<problem>& all, const node_context& node,
     all.push_back(too_few_voters(group, self));
   if (group.missing_contents > 0)
     all.push_back(missing_here(group, self, is_alone));
+  if (group.lacks_history)
+    all.push_back({"history-missing", false, self,
+                   "it has not copied the whole history of configurations yet",
+                   "keep the other nodes running with their data folders until this warning ends"});
   for (auto& x : group.incomplete_members)
     if (x.missing_contents > 0)
       all.push_back({"contents-missing", true, x.address,
