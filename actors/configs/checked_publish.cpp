@@ -184,7 +184,8 @@ rollout_effect effect_on_rollout(const node_context& node, const configs::publis
   // 0.2.0 ends a rollout only if the content changes.
   if (is_unchanged && !(is_way_back && members_understand(node_level, node.cluster)))
     return {"the content is unchanged, so " + name
-            + " stays open. To go back, stop it with nacre rollouts stop"};
+              + " stays open. To go back, stop it with nacre rollouts stop",
+            false, true};
   return {"this change has ended " + name, is_unchanged};
 }
 

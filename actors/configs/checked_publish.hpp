@@ -32,6 +32,7 @@ struct rollout_effect {
   std::string warning;
   /// See `propose::wants_new_rules`.
   bool needs_new_rules = false;
+  bool stays_open = false;
 };
 
 /// What a caller's publish does to the open rollout.

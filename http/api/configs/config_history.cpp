@@ -231,6 +231,8 @@ std::optional<reply> publish_again(http_call& c, const config_event& x,
   auto change = required_own_publish(c, std::move(again));
   auto& node = c.context();
   auto rollout = effect_on_rollout(node, change, node.configs.table.find(x.key).get(), true);
+  if (rollout.stays_open) // the clients would not go back
+    return own_error(409, rollout.warning);
   auto warning = std::make_shared<std::string>(std::move(rollout.warning));
   send_change(node, {.what = replicated::change_config{std::move(change)},
                      .by = c.asked_by(),
