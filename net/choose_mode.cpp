@@ -68,8 +68,6 @@ std::optional<ignored_members> find_ignored_members(const options& opts, bool mo
 }
 
 std::optional<ignored_members> choose_mode(options& opts, bool mode_is_set) {
-  if (opts.mode == node_mode::cluster)
-    return std::nullopt;
   auto ignored = find_ignored_members(opts, mode_is_set);
   if (ignored && ignored->can_join) {
     logs::cluster.info("mode-chosen cluster: {} names other nodes", ignored->source);

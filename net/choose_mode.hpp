@@ -19,7 +19,7 @@ find_ignored_members(const options& opts, bool mode_is_set,
 /// Decides for a node whose mode is not set: if its member list or file names other nodes, it is
 /// part of a cluster, as in Nacos' container image. Call this at startup.
 /// @throws config_error if members are configured, but can't be used
-/// @returns which members are ignored. Not known yet in cluster mode
+/// @returns which members are ignored
 std::optional<ignored_members> choose_mode(options& opts, bool mode_is_set);
 
 /// Logs why members are ignored, and what an operator can do.
