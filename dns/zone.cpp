@@ -124,7 +124,13 @@ private:
   }
 
   dns_code about_name(std::string_view name) {
-    if (auto view = find(name))
+    auto match = node_.discovery.names.find(name);
+    if (match.is_disputed()) {
+      // Resolvers ask for the domains of a full name first, and may stop at a failure (RFC 9156).
+      bool is_on_the_way = query_.type != dns_type::srv && node_.discovery.names.is_domain(name);
+      return is_on_the_way ? dns_code::noerror : dns_code::servfail;
+    }
+    if (auto view = view_of(match.service))
       return about_service(*view, true);
     // NXDOMAIN would deny all names below this one (RFC 8020).
     bool has_below = name == address_domain || node_.discovery.names.has_below(name);
@@ -135,13 +141,16 @@ private:
   dns_code about_srv_name(std::string_view name) {
     auto first = take_label(name);
     if (is_protocol_label(first))
-      return name.empty() || find(name) || node_.discovery.names.has_below(name)
+      return name.empty() || is_claimed(name) || node_.discovery.names.has_below(name)
                ? dns_code::noerror
                : unless_in_doubt(dns_code::nxdomain);
     // gRPC would take the instances for load balancers.
     if (!is_protocol_label(take_label(name)) || first == "_grpclb")
       return dns_code::nxdomain;
-    auto view = view_of(node_.discovery.names.find_for_srv(first.substr(1), name));
+    auto match = node_.discovery.names.find_for_srv(first.substr(1), name);
+    if (match.is_disputed())
+      return dns_code::servfail;
+    auto view = view_of(match.service);
     return view ? about_service(*view, false) : unless_in_doubt(dns_code::nxdomain);
   }
 
@@ -199,8 +208,9 @@ private:
                         ip_text(client_.address), response_.answers(), transport);
   }
 
-  service_view_ptr find(std::string_view name) const {
-    return view_of(node_.discovery.names.find(name));
+  bool is_claimed(std::string_view name) const {
+    auto match = node_.discovery.names.find(name);
+    return match.service || match.is_disputed();
   }
 
   service_view_ptr view_of(const service_ref& service) const {

@@ -30,8 +30,9 @@ std::string_view discovery_part::refusal_of(const ip_address& client, std::strin
 std::vector<xds_client_ptr> discovery_part::subscribers_of(const service_ref& service) const {
   auto found = xds.streams.followers(service);
   if (auto of_all = xds.streams.followers(nullptr); !of_all.empty())
-    if (auto name = host_name_of(service->view()); name && names.find(*name) == service)
-      found.insert(found.end(), of_all.begin(), of_all.end());
+    if (auto name = host_name_of(service->view()); name)
+      if (auto match = names.find(*name); match.service == service && !match.is_disputed())
+        found.insert(found.end(), of_all.begin(), of_all.end());
   return found;
 }
 

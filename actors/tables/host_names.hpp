@@ -13,6 +13,20 @@
 
 namespace nacre {
 
+/// What a name stands for.
+struct name_match {
+  /// Null if no service has the name.
+  service_ref service;
+  /// Whether `service` has instances, or is expected to get them back.
+  bool is_running = false;
+  /// Another running service that callers may mean.
+  service_ref rival = {};
+
+  /// Such a name gets no answer, because either one may misroute callers. Nodes can't agree on
+  /// which service was first.
+  bool is_disputed() const { return rival != nullptr; }
+};
+
 /// A name that could mean two services.
 struct ambiguous_name {
   /// Without the suffix.
@@ -20,6 +34,8 @@ struct ambiguous_name {
   /// Null if it counts as a full name, and no service has that.
   service_ref meant;
   service_ref other;
+  /// If so, neither gets it.
+  bool is_disputed = false;
 };
 
 /// The services that DNS and xDS show, by their names without the suffix. The `directory` adds and
@@ -38,18 +54,31 @@ public:
   void set(const service_ref& service, bool has_instances);
   void remove(const service_key_view& service);
 
-  /// The service with this full or short name. Null if there is none.
-  service_ref find(std::string_view name) const;
+  /// Counts a service from before the start as running, so that a namesake can't take its name by
+  /// returning first. This ends with its first instance, or with `stop_awaiting`.
+  void await(const service_ref& service);
+  void stop_awaiting();
 
-  /// The service of `_FIRST._tcp.REST`, or null. `FIRST.REST` is more specific than `REST`, and
-  /// wins, except after a full name or for `http`: no service may take over the names of the guide.
-  service_ref find_for_srv(std::string_view first, std::string_view rest) const;
+  /// A full or short name. Only a service with the same full name can dispute that of another one.
+  name_match find(std::string_view name) const;
+
+  /// `_FIRST._tcp.REST`, which stands for `REST` or, unless `FIRST` is `http`, for `FIRST.REST`.
+  name_match find_for_srv(std::string_view first, std::string_view rest) const;
 
   /// Whether the name of any service ends with a dot and `name`.
   bool has_below(std::string_view name) const;
 
-  /// The services that `find` returns for their full names, always in the same order.
-  std::vector<service_ref> services() const;
+  /// Whether `name` is the end of a full name, but not one itself.
+  bool is_domain(std::string_view name) const;
+
+  struct listed_service {
+    service_ref service;
+    /// Another service with instances has the same full name.
+    bool is_shared = false;
+  };
+
+  /// For each full name, its service, or all that share it. Always in the same order.
+  std::vector<listed_service> services() const;
 
   /// The number of names that several services with instances have.
   std::size_t shared_count() const;
@@ -63,18 +92,20 @@ private:
   /// Services with the same key, and whether each has instances.
   using namesakes = std::map<service_ref, bool>;
 
+  using name_map = std::map<std::string, namesakes, std::less<>>;
+
   /// The first one with instances, so that a forgotten service hides none. Otherwise the first.
-  static const service_ref& owner_of(const namesakes& all);
+  static name_match match_of(const namesakes& all);
 
   static bool is_shared(const namesakes& all);
 
   // These need the lock.
-  /// Calls `f` with each key that `name` may stand for, until it returns true.
-  template <class F>
-  bool any_key_of(std::string_view name, F f) const;
   bool is_full_key(std::string_view key) const;
   bool has_key_below(std::string_view key) const;
-  service_ref look_up(std::string_view name) const;
+  name_match look_up_key(const std::string& key) const;
+  name_match look_up_short(const std::string& key) const;
+  name_match look_up(std::string_view name) const;
+  name_match look_up_srv(std::string_view first, std::string_view rest) const;
   std::vector<ambiguous_name> ambiguous_names_of(const std::string& key, bool with_srv) const;
 
   std::set<std::string, std::less<>> namespaces_;
@@ -87,7 +118,8 @@ private:
 
   mutable std::shared_mutex lock_;
   /// By `name_key`.
-  std::map<std::string, namesakes, std::less<>> services_;
+  name_map services_;
+  name_map awaited_;
   std::size_t shared_count_ = 0;
 };
 

@@ -27,8 +27,9 @@ xds_content make_xds_content(std::string bytes) {
 
 xds_content all_xds_clusters(const node_context& node, const xds_content* kept) {
   auto names = kept ? kept->names : std::vector<std::string>();
-  for (auto& service : node.discovery.names.services())
-    names.push_back(host_name_of(service->view()).value_or("") + '.' + node.options.xds.suffix);
+  // All spellings of a shared name, because Envoy would delete the cluster that it uses.
+  for (auto& x : node.discovery.names.services())
+    names.push_back(host_name_of(x.service->view()).value_or("") + '.' + node.options.xds.suffix);
   std::sort(names.begin(), names.end());
   names.erase(std::unique(names.begin(), names.end()), names.end());
   std::string bytes;
@@ -47,7 +48,12 @@ xds_content service_entry_list::build(const node_context& node, bool keeps_earli
       bytes += x.bytes;
     entries_[service] = std::move(x);
   };
-  for (auto& service : node.discovery.names.services()) {
+  for (auto& [service, is_shared] : node.discovery.names.services()) {
+    if (is_shared) {
+      if (auto last = earlier.extract(service))
+        add(service, std::move(last.mapped()));
+      continue;
+    }
     auto view = node.naming.directory.find(service->view());
     if (!view)
       continue;

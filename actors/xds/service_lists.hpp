@@ -14,7 +14,8 @@ xds_content make_xds_content(std::string bytes);
 /// A cluster for each visible service. @param kept an earlier list whose clusters stay, or null
 xds_content all_xds_clusters(const node_context& node, const xds_content* kept);
 
-/// Istio's entries of all visible services. Encodes only those that have changed.
+/// Istio's entries of all visible services. Encodes only those that have changed. The entry of a
+/// shared name stays as it was.
 class service_entry_list {
 public:
   /// @param keeps_earlier if true, removed and empty services keep their previous entries

@@ -170,7 +170,14 @@ void xds_catalog_state::refresh_names(changes& out) {
 
 bool xds_catalog_state::refresh(const std::string& resource, watched_name& x) {
   auto& discovery = context->discovery;
-  auto service = discovery.names.find(without_suffix(resource, context->options.xds.suffix));
+  bool is_warm = context->warm_up.is_over; // read first, because its end may end a dispute
+  auto match = discovery.names.find(without_suffix(resource, context->options.xds.suffix));
+  if (match.is_disputed()) {
+    has_held_back = has_held_back || !is_warm;
+    x.localities = nullptr; // a new stream may mean the other service
+    return false;
+  }
+  auto& service = match.service;
   if (service != x.service)
     for (auto id : x.streams) {
       if (x.service)

@@ -37,7 +37,7 @@ private:
     std::set<std::uint64_t> streams;
     /// Null if no service has this name.
     service_ref service;
-    /// Null until the node knows them.
+    /// Null until the node knows them, and while the name is disputed.
     xds_content_ptr localities;
   };
 

@@ -251,6 +251,7 @@ void xds_stream_state::details(json_writer& out) const {
   std::size_t listed = 0;
   for (auto& resource : *watch.endpoints)
     if (!context->discovery.names.find(without_suffix(resource, context->options.xds.suffix))
+           .service
         && listed++ < listed_max)
       out.string(resource);
   out.end_array();

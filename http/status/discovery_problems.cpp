@@ -29,6 +29,9 @@ std::string some_of(const auto& all, std::string_view separator, auto text_of) {
 
 std::string meaning_of(const ambiguous_name& x, const std::string& suffix) {
   auto meant = x.meant ? full_name_of(x.meant) : "a service of another namespace";
+  if (x.is_disputed)
+    return x.name + '.' + suffix + " gets no answer, because it could mean " + meant + " or "
+           + full_name_of(x.other);
   return x.name + '.' + suffix + " means " + meant + ", not " + full_name_of(x.other);
 }
 
@@ -61,9 +64,9 @@ void add_discovery_problems(std::vector<problem>& all, const node_context& node,
         "list the namespaces that they may see in nacre.discovery.namespaces");
   if (auto count = discovery.names.shared_count(); count > 0)
     add("host-name-shared", false,
-        "DNS and xDS hide services that have the same host name as another one (names: "
+        "DNS and xDS give no answer for services that have the same host name (names: "
           + std::to_string(count) + ')',
-        "search the log for host-name-shared, and rename these services");
+        "search the log for host-name-shared, and rename or stop one service of each name");
   if (auto names = discovery.names.ambiguous_names(shown_max + 1, opts.dns.enabled);
       !names.empty()) {
     auto& suffix = opts.dns.enabled ? opts.dns.suffix : opts.xds.suffix;

@@ -9,7 +9,7 @@
 /// Problems of DNS and xDS. `nacre why` uses the same words. Any thread.
 namespace nacre {
 
-/// Says which of two services the name resolves to.
+/// Says which of two services the name resolves to, if any.
 std::string meaning_of(const ambiguous_name& x, const std::string& suffix);
 
 /// Why Istio lacks instances of a service. Empty if it has all.

@@ -26,7 +26,7 @@ node_context& node_with_service() {
     naming::register_instance(*context, service, x, {}, nullptr);
   }
   host.settle();
-  fuzz::require(context->discovery.names.find("shop") != nullptr, "the service is missing");
+  fuzz::require(context->discovery.names.find("shop").service != nullptr, "the service is missing");
   return *context;
 }
 

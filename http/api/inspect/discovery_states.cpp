@@ -27,7 +27,8 @@ void write_host_name(json_writer& out, const node_context& node, const service_v
   auto& port_failure = is_dns ? node.discovery.dns.failure : node.discovery.xds.failure;
   auto& names = node.discovery.names;
   auto name = host_name_of(service->view());
-  auto owner = name ? names.find(*name) : nullptr;
+  auto match = name && names.shows(service->namespace_id) ? names.find(*name) : name_match();
+  auto& namesake = match.service == service ? match.rival : match.service;
   std::string_view problem;
   if (!port_failure.get().empty())
     problem = "this node could not open the port";
@@ -35,13 +36,13 @@ void write_host_name(json_writer& out, const node_context& node, const service_v
     problem = "its namespace is not in nacre.discovery.namespaces";
   else if (!name || !is_host_name(*name + '.' + suffix))
     problem = "its name, group or namespace is not valid in a host name";
-  else if (owner && owner != service)
+  else if (namesake)
     problem = "another service has the same host name";
   out.begin_object();
   problem.empty() ? out.field("name", name.value_or("") + '.' + suffix) : out.null_field("name");
   write_problem(out, problem);
-  if (owner && owner != service && owner->namespace_id == service->namespace_id)
-    out.field("takenBy", owner->grouped_name());
+  if (namesake && namesake->namespace_id == service->namespace_id)
+    out.field("takenBy", namesake->grouped_name());
   out.key("ambiguousNames").begin_array();
   for (auto& x : names.ambiguous_names(service->view(), is_dns))
     out.string(meaning_of(x, suffix));

@@ -31,6 +31,10 @@ def listens(port):
         return probe.connect_ex(("127.0.0.1", port)) == 0
 
 
+def await_servfail(node, name, kind=dns.A):
+    wait_for(lambda: dns.ask(node.dns, name, kind).code == dns.SERVFAIL, f"{name} gets SERVFAIL")
+
+
 async def watch(node, *names, **options):
     stream = await xds.open_stream(node.xds, **options)
     stream.request(xds.ENDPOINTS, *names)
@@ -178,6 +182,44 @@ async def test_status_warns_while_two_services_have_the_same_name(node):
     wait_for(lambda: "the same host name" not in attempt(node, "status")[1], "the warning ends")
 
 
+async def test_a_new_service_never_takes_the_name_of_a_running_one(node):
+    start(node)
+    register(node, "shop", "10.0.0.1")
+    stream = await watch(node, "shop")
+    check_equal(await next_endpoints(stream), ["10.0.0.1:8080"], "endpoints")
+    register(node, "Shop", "10.0.0.2")
+    for name in ("shop.nacos", "shop.default-group.public.nacos"):
+        await_servfail(node, name)
+    for own, other in (("shop", "Shop"), ("Shop", "shop")):
+        why = command(node, "why", own)
+        check(f"{own} is missing: another service has the same host name: DEFAULT_GROUP@@{other}" in why, why)
+    check("answer for neither public@@DEFAULT_GROUP@@Shop nor" in node.log_text(), "the log names both")
+    register(node, "shop", "10.0.0.3")
+    newcomer = await watch(node, "shop")
+    await asyncio.sleep(1)  # for responses that must not come
+    check(stream.responses.empty() and newcomer.responses.empty(), "xDS sends no change")
+    node.request("DELETE", "/nacos/v1/ns/instance", serviceName="Shop", ip="10.0.0.2", port=8080)
+    for x in (stream, newcomer):
+        check_equal(await next_endpoints(x), ["10.0.0.1:8080", "10.0.0.3:8080"], "endpoints afterwards")
+    check_equal(dns.ask(node.dns, "shop.nacos").addresses(), ["10.0.0.1", "10.0.0.3"], "addresses afterwards")
+
+
+async def test_a_new_service_never_takes_a_short_name(node):
+    start(node)
+    for name, kind, running in (("shop.sales.nacos", dns.A, "shop.sales"), ("_shop._tcp.it.nacos", dns.SRV, "it")):
+        group = name.split(".")[-2]
+        register(node, running, "10.0.0.1")
+        created = node.request("POST", "/nacos/v2/ns/service", serviceName="shop", groupName=group, ephemeral="true")
+        check_equal(created[0], 200, created[1])
+        check_equal(len(dns.ask(node.dns, name, kind).records), 1, f"{name} beside a service without instances")
+        register(node, "shop", "10.0.0.2", groupName=group)
+        await_servfail(node, name, kind)
+        for words in (["status"], ["why", f"{group}@@shop"]):
+            check(f"{name} gets no answer" in (text := command(node, *words)), text)
+        for full, ip in ((f"{running}.default-group", "10.0.0.1"), (f"shop.{group}", "10.0.0.2")):
+            check_equal(dns.ask(node.dns, f"{full}.public.nacos").addresses(), [ip], full)
+
+
 async def test_no_names_mean_all_only_until_a_client_has_named_some(node):
     start(node)
     register(node, "shop", "10.0.0.1")
@@ -272,16 +314,6 @@ async def test_a_port_that_was_taken_during_a_drain_is_reported_until_it_is_free
         check("does not serve xDS" in (text := attempt(node, "status")[1]), text)
     wait_for(lambda: "does not serve xDS" not in attempt(node, "status")[1], "the error ends")
     check_equal(await next_endpoints(await watch(node, "shop")), [], "endpoints")
-
-
-async def test_the_more_specific_meaning_of_an_srv_name_wins_and_is_reported(node):
-    start(node)
-    register(node, "shop", "10.0.0.1", groupName="sales")
-    before = dns.ask(node.dns, "_shop._tcp.sales.nacos", dns.SRV).records
-    register(node, "sales", "10.0.0.2")
-    check_equal(dns.ask(node.dns, "_shop._tcp.sales.nacos", dns.SRV).records, before, "the records")
-    for words in (["status"], ["why", "sales@@shop"]):
-        check("_shop._tcp.sales.nacos means shop.sales.public" in (text := command(node, *words)), text)
 
 
 async def test_short_srv_names_with_one_meaning_keep_working(node):
