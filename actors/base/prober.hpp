@@ -20,6 +20,8 @@ struct probe_order {
   std::uint16_t port = 0;
   /// The check to make, never NONE. Null to only look up the host name in `ip`.
   std::shared_ptr<const health_checker> checker;
+  /// The name that led to `ip`, for HTTP's `Host`. Empty if there is none.
+  std::string host_name = {};
 };
 
 /// The result of a probe.

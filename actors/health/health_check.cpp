@@ -1,7 +1,9 @@
 #include "actors/health/health_check.hpp"
 
 #include "actors/cluster/cluster_context.hpp"
+#include "config/host_name.hpp"
 #include "logging/logs.hpp"
+#include "protocol/discovery/service_names.hpp"
 #include "protocol/text/counted.hpp"
 
 namespace nacre {
@@ -26,6 +28,13 @@ const switch_domain::check_params& params_of(health_checker::kind type, const sw
   return type == health_checker::kind::http    ? all.http_health
          : type == health_checker::kind::mysql ? all.mysql_health
                                                : all.tcp_health;
+}
+
+/// Empty if the name is not fit for a header.
+std::string host_header_of(std::string name) {
+  if (name.ends_with('.'))
+    name.pop_back();
+  return is_host_name(with_hyphens(name)) ? name : "";
 }
 
 } // namespace
@@ -158,14 +167,18 @@ std::optional<probe_order> health_check_state::order_for(const entry& x,
     why = "this node is isolated from the cluster";
   else if (cluster.checker.type == health_checker::kind::none)
     why = "its cluster has no health check";
-  else if (context->options.health.resolve_names && !target_policy::is_literal(address))
+  else if (context->options.health.resolve_names
+           && (x.second.is_address_in_doubt || !target_policy::is_literal(address)))
     return probe_order{++last_probe, client.ip.str(), port, nullptr};
   else
     why = policy->refuses(address, port, own_nodes);
   if (why)
     return std::nullopt;
-  return probe_order{
+  probe_order order{
     ++last_probe, address, port, {settings, &cluster.checker}}; // lives as long as the settings
+  if (!x.second.resolved.empty())
+    order.host_name = host_header_of(client.ip.str());
+  return order;
 }
 
 std::vector<std::string> health_check_state::nodes() const {
@@ -184,7 +197,7 @@ void health_check_state::on(targets_probed& msg) {
       continue;
     if (auto x = targets->finish_probe(answer.number)) {
       if (x->second.is_resolving)
-        targets->set_address(*x, answer, context->clock.steady());
+        set_address(*x, answer);
       else
         judge(*x, answer);
     } else if (auto request = requests.take(answer.number, answer)) {
@@ -192,6 +205,13 @@ void health_check_state::on(targets_probed& msg) {
     }
   }
   arm();
+}
+
+void health_check_state::set_address(entry& x, probe_answer answer) {
+  // A failing instance must not stay healthy for good by moving to an address that isn't probed.
+  if (x.second.is_address_in_doubt && policy->refuses(answer.address, x.first.second.port, nodes()))
+    answer.address.clear();
+  targets->set_address(x, answer, context->clock.steady());
 }
 
 void health_check_state::judge(entry& x, const probe_answer& answer) {

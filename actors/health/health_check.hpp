@@ -53,6 +53,7 @@ private:
                                        complaint& why);
   void probe(std::vector<probe_order> orders);
   void count_check(health_checker::kind type);
+  void set_address(entry& x, probe_answer answer);
   void judge(entry& x, const probe_answer& answer);
   void propose_health(const entry& x, bool healthy);
   /// Whether so many targets fail at once that this node is probably at fault.

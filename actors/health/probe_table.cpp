@@ -141,11 +141,14 @@ probe_table::entry* probe_table::finish_probe(std::uint64_t number) {
 }
 
 void probe_table::set_address(entry& x, const probe_answer& answer, steady_time now) {
-  x.second.is_resolving = false;
-  x.second.resolved = answer.address;
-  if (answer.address.empty())
-    set_unprobed(x.second, "its host name does not resolve");
-  schedule(x, answer.address.empty() ? now + resolve_interval : now);
+  auto& target = x.second;
+  target.is_resolving = false;
+  target.is_address_in_doubt = false;
+  if (!answer.address.empty() && std::exchange(target.resolved, answer.address) != answer.address)
+    change(target, [&] { target.state = {}; });
+  if (target.resolved.empty())
+    set_unprobed(target, "its host name does not resolve");
+  schedule(x, target.resolved.empty() ? now + resolve_interval : now);
 }
 
 std::optional<bool> probe_table::judge(entry& x, const probe_answer& answer, int times,
@@ -156,6 +159,16 @@ std::optional<bool> probe_table::judge(entry& x, const probe_answer& answer, int
   change(target, [&] { verdict = target.state.judge(answer, target.is_healthy(), times); });
   target.interval = target.state.next_interval(answer, params);
   target.last_ms = now_ms;
+  // The name may have moved, and callers that follow it would lose a working instance. Only once,
+  // because a name with several dead addresses may have another one each time.
+  if (verdict == false && !target.resolved.empty() && !target.was_resolved_again) {
+    target.is_address_in_doubt = target.was_resolved_again = true;
+    target.last = answer;
+    schedule(x, now);
+    return std::nullopt;
+  }
+  if (answer.what == probe_answer::kind::ok)
+    target.was_resolved_again = false;
   // The second probe varies most, so that targets which were added together spread out.
   schedule(x, now + varied(target.interval, target.last ? 0.1 : 0.5));
   target.last = answer;

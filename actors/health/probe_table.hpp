@@ -38,6 +38,10 @@ public:
     /// Its name is being resolved again, while probes continue.
     bool is_refreshing = false;
     bool is_resolving = false;
+    /// Its name is resolved again before the next probe.
+    bool is_address_in_doubt = false;
+    /// That has happened since its last successful probe.
+    bool was_resolved_again = false;
     check_state state;
     std::optional<probe_answer> last;
     std::int64_t last_ms = 0;
@@ -78,6 +82,7 @@ public:
 
   /// @returns the target of this probe, null if it is no longer awaited
   entry* finish_probe(std::uint64_t number);
+  /// Keeps the last address if the answer has none.
   void set_address(entry& x, const probe_answer& answer, steady_time now);
   /// Handles the result of a probe and schedules the next one.
   /// @param times consecutive equal results that change the status

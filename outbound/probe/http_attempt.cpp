@@ -19,7 +19,8 @@ void http_attempt::start() {
 void http_attempt::on_connected() {
   auto& checker = *order().checker;
   loop().set_deadline(phase(), probe_wait::step);
-  auto host = join_host_port(target().address().to_string(), target().port());
+  auto& name = order().host_name;
+  auto host = join_host_port(name.empty() ? target().address().to_string() : name, target().port());
   request_ = http_check_request(checker.path, checker.headers, host);
   do_write();
 }

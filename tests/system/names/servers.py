@@ -72,7 +72,7 @@ def test_commands_and_sites_reach_a_node(run, _):
 def test_slow_lookups_delay_neither_health_checks_nor_a_stop(run, _):
     node = run.node()
     node.unprobed = ""
-    node.start(settings=["nacre.health.resolve-names=true", "nacre.health.allowed-networks=127.0.0.0/8"])
+    node.start(settings=["nacre.health.allowed-networks=127.0.0.0/8"])
     ports = [PORTS.take() for _ in range(4)]
     for port in ports:
         node.register("db", f"db{port}.slow.test", port, ephemeral="false")

@@ -278,7 +278,7 @@ def test_a_thousand_silent_targets_delay_no_other(node):
 
 def test_a_name_is_asked_where_it_led_first(node):
     node.unprobed = ""
-    node.start(settings=("nacre.health.resolve-names=true",))
+    node.start()
     target = Target()
     put(node, "s", target.port, ip="localhost")
     put(node, "own", node.port, ip="localhost")
@@ -290,6 +290,18 @@ def test_a_name_is_asked_where_it_led_first(node):
         wait_for(lambda: row_of(node, service).get("notProbed") == text, text)
     target.close()
     becomes(node, "s", False)
+    check(is_healthy(node, "nowhere"), "callers may be able to resolve a name that the node can't")
+
+
+def test_an_http_check_names_the_host_of_the_instance(node):
+    node.unprobed = ""
+    node.start()
+    target = Target(status(200))
+    put(node, "s", target.port, ip="localhost")
+    check_equal(configure(node, "s", ASKS_HTTP)[0], 200, "status")
+    gets_result(node, "s", "status 200")
+    check(f"\r\nHost: localhost:{target.port}\r\n" in target.asked[0], target.asked[0])
+    target.close()
 
 
 def test_what_nobody_may_have_asked_is_refused(node):
@@ -299,7 +311,7 @@ def test_what_nobody_may_have_asked_is_refused(node):
     put(node, "s", target.port, ip="0.0.0.0")  # leads to this machine, and is closed like link-local addresses
     put(node, "s", node.port)
     put(node, "s", node.port + 1000)
-    put(node, "s", target.port, ip="localhost")
+    put(node, "s", node.port, ip="localhost")
     for checker in (
         {"type": "HTTP", "path": "/x\r\nHost: y"}, {"type": "HTTP", "path": "http://10.0.0.1/"},
         {"type": "HTTP", "path": "/", "headers": "a:b\r\nc:d"},

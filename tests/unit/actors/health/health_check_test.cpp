@@ -169,7 +169,9 @@ TEST_CASE("a switch disables and enables all health checks") {
 }
 
 TEST_CASE("targets that may not be probed are skipped, and operators see the reason") {
-  probing_node node;
+  options opts;
+  opts.health.resolve_names = false;
+  probing_node node(std::make_shared<memory_disk>(), opts);
   node.put("169.254.169.254");
   node.put("example.com");
   node.advance(20s);
@@ -181,9 +183,7 @@ TEST_CASE("targets that may not be probed are skipped, and operators see the rea
 
 TEST_CASE(
   "a host name is resolved once while it is healthy, and the policy applies to its address") {
-  options opts;
-  opts.health.resolve_names = true;
-  probing_node node(std::make_shared<memory_disk>(), opts);
+  probing_node node;
   auto& prober = *node.prober;
   prober.leads_to = {{"well.example", "10.0.0.7"}, {"steals.example", "169.254.169.254"}};
   prober.says["10.0.0.8"] = scripted_prober::refused();
@@ -202,6 +202,7 @@ TEST_CASE(
   CHECK(text.find("\"address\":\"10.0.0.7\"") != std::string::npos);
   CHECK(text.find("its address is never probed") != std::string::npos);
   CHECK(text.find("its host name does not resolve") != std::string::npos);
+  CHECK(node.shown("p").find("nowhere.example+") != std::string::npos);
   node.deregister("p", "well.example", false);
   node.put("well.example");
   node.advance(10s);
@@ -209,9 +210,7 @@ TEST_CASE(
 }
 
 TEST_CASE("an unhealthy instance follows its host name, but only to addresses that are allowed") {
-  options opts;
-  opts.health.resolve_names = true;
-  probing_node node(std::make_shared<memory_disk>(), opts);
+  probing_node node;
   auto& prober = *node.prober;
   auto is_healthy_with = [&](const std::string& address) {
     prober.leads_to["db.example"] = address;
@@ -229,6 +228,35 @@ TEST_CASE("an unhealthy instance follows its host name, but only to addresses th
   CHECK(!is_healthy_with("169.254.169.254"));
   CHECK(prober.asked.count("169.254.169.254") == 0);
   CHECK(is_healthy_with("10.0.0.8"));
+}
+
+TEST_CASE("an instance whose host name moves is never unhealthy") {
+  probing_node node;
+  auto& prober = *node.prober;
+  prober.leads_to["db.example"] = "10.0.0.1";
+  node.put("db.example");
+  node.advance(10s);
+  for (std::string next : {"10.0.0.2", "10.0.0.3"}) {
+    prober.says[std::exchange(prober.leads_to["db.example"], next)] =
+      next == "10.0.0.2" ? scripted_prober::refused() : scripted_prober::silent();
+    for (int i = 0; i < 300; ++i) {
+      node.advance(100ms);
+      REQUIRE(node.shown("p") == "db.example+");
+    }
+    CHECK(prober.asked[next] >= 2);
+  }
+}
+
+TEST_CASE("a host name that rotates through dead addresses becomes unhealthy") {
+  probing_node node;
+  auto& prober = *node.prober;
+  node.put("db.example");
+  for (int i = 0; i < 200; ++i) {
+    prober.says[prober.leads_to["db.example"] = "10.0.0." + std::to_string(i)] =
+      scripted_prober::silent();
+    node.advance(200ms);
+  }
+  CHECK(node.shown("p") == "db.example-");
 }
 
 TEST_CASE("operators see how long a target has been dead, also after a restart") {
