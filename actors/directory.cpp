@@ -111,6 +111,34 @@ void directory::list(const service_ref& key) {
   std::unique_lock guard(names_lock_);
   auto& group = names_[key->namespace_id][key->group];
   listed_ += group.insert(key).second ? 1 : 0;
+  if (names_in(awaited_names_, key->namespace_id, key->group).contains(key))
+    awaited_names_[key->namespace_id][key->group].erase(key);
+}
+
+void directory::await(const service_ref& key) {
+  if (host_names_)
+    host_names_->await(key);
+  std::unique_lock guard(names_lock_);
+  awaited_names_[key->namespace_id][key->group].insert(key);
+}
+
+void directory::stop_awaiting() {
+  if (host_names_)
+    host_names_->stop_awaiting();
+  namespace_map old; // freed outside the lock
+  std::unique_lock guard(names_lock_);
+  old.swap(awaited_names_);
+}
+
+const directory::name_set& directory::names_in(const namespace_map& all,
+                                               std::string_view namespace_id,
+                                               std::string_view group) {
+  static const name_set none;
+  auto ns = all.find(namespace_id);
+  if (ns == all.end())
+    return none;
+  auto found = ns->second.find(group);
+  return found == ns->second.end() ? none : found->second;
 }
 
 void directory::unlist(const service_key_view& key) {
@@ -170,22 +198,21 @@ bool directory::is_long_page(std::string_view namespace_id, std::string_view gro
 std::vector<std::string> directory::names(std::string_view namespace_id, std::string_view group,
                                           const page& wanted, std::size_t& total) const {
   std::shared_lock guard(names_lock_);
-  total = 0;
-  auto ns = names_.find(namespace_id);
-  if (ns == names_.end())
-    return {};
-  auto found = ns->second.find(group);
-  if (found == ns->second.end())
-    return {};
-  auto& all = found->second;
-  total = all.size();
+  auto& listed = names_in(names_, namespace_id, group);
+  auto& awaited = names_in(awaited_names_, namespace_id, group);
+  total = listed.size() + awaited.size();
   if (wanted.offset >= total)
     return {};
-  auto from = std::next(all.begin(), static_cast<std::ptrdiff_t>(wanted.offset));
   auto count = std::min(wanted.size, total - wanted.offset);
   std::vector<std::string> result;
   result.reserve(count);
-  std::for_each_n(from, count, [&](const service_ref& key) { result.push_back(key->name); });
+  auto i = listed.begin(), j = awaited.begin();
+  for (std::size_t at = 0; result.size() < count; ++at) {
+    bool is_listed = j == awaited.end() || (i != listed.end() && by_name()(*i, *j));
+    auto& key = is_listed ? *i++ : *j++;
+    if (at >= wanted.offset)
+      result.push_back(key->name);
+  }
   return result;
 }
 

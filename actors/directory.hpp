@@ -166,7 +166,12 @@ public:
     static page of(std::int32_t number, std::int32_t size);
   };
 
-  /// Sorted names of the listed services of one group. Sets `total` to the number of all of them.
+  /// Adds a service from before the start to `names` and to the `host_names`, so that gateways keep
+  /// its routes until it returns. Call it before the first service is listed.
+  void await(const service_ref& key);
+  void stop_awaiting();
+
+  /// Sorted names of the listed and awaited services of one group. Sets `total` to their number.
   std::vector<std::string> names(std::string_view namespace_id, std::string_view group,
                                  const page& wanted, std::size_t& total) const;
 
@@ -232,6 +237,11 @@ private:
 
   using name_set = std::set<service_ref, by_name>;
   using group_map = std::map<std::string, name_set, std::less<>>;
+  using namespace_map = std::map<std::string, group_map, std::less<>>;
+
+  /// Empty if there is no such group.
+  static const name_set& names_in(const namespace_map& all, std::string_view namespace_id,
+                                  std::string_view group);
 
   static constexpr std::size_t stripes_count = 64;
 
@@ -262,7 +272,9 @@ private:
   std::atomic<std::uint64_t> last_dropped_stamp_{0};
 
   mutable std::shared_mutex names_lock_;
-  std::map<std::string, group_map, std::less<>> names_;
+  namespace_map names_;
+  /// Has none of `names_`.
+  namespace_map awaited_names_;
   std::atomic<std::size_t> listed_{0};
   std::atomic<std::uint64_t> names_version_{0};
   /// Null while DNS and xDS are off.

@@ -127,7 +127,10 @@ void node_state::on(const caf::tick_atom&) {
     warm_up.began = never;
   else if (warm_up.began.load() == never)
     warm_up.began = context->clock.steady();
-  warm_up.is_over = !is_warming_up(*context) && why_no_empty_list(*context) == obstacle::none;
+  if (!is_warming_up(*context) && why_no_empty_list(*context) == obstacle::none) {
+    context->naming.directory.stop_awaiting(); // first, because xDS looks again once it is over
+    warm_up.is_over = true;
+  }
   self->delayed_send(self, interval, caf::tick_atom_v);
 }
 

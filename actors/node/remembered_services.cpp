@@ -48,6 +48,9 @@ void remembered_services::restore(node_context& node, std::string bytes) {
   for (auto& x : from_row<saved_services>(std::move(bytes), "the list of services"))
     services_.insert(make_service_ref(x.view()));
   node.warm_up.remembered.set(std::make_shared<const service_set>(services_));
+  if (!node.warm_up.is_over)
+    for (auto& x : services_)
+      node.naming.directory.await(x);
 }
 
 bool remembered_services::update(const node_context& node) {

@@ -83,6 +83,29 @@ def test_a_new_node_warms_up_with_the_answers_of_nacos(node):
     check("is healthy" in first and last.startswith("Warming up"), f"{first}\n{last}")
 
 
+def test_lists_of_services_have_the_remembered_ones(node):
+    async def names_over_grpc(page):
+        client = await connect_and_await_setup(node.port + 1000)
+        _, body = await client.call("ServiceListRequest", {"namespace": "public", "groupName": "DEFAULT_GROUP", **page})
+        client.close()
+        return body["serviceNames"]
+
+    def lists():
+        page = {"pageNo": 1, "pageSize": 10}
+        return [node.get("/nacos/v1/ns/service/list", **page)["doms"],
+                node.get("/nacos/v2/ns/service/list", **page)["data"]["services"], asyncio.run(names_over_grpc(page))]
+
+    stop_with_a_service(node)
+    node.start(same_data=True)
+    check_equal(lists(), [["shop"]] * 3, "services after the restart")
+    for name in ("shop", "cart"):
+        register(node, name, "10.0.0.1")
+    wait_for(lambda: lists() == [["cart", "shop"]] * 3, "each service is listed once")
+    node.stop()
+    node.start(same_data=True, settings=[SHORT_WARM_UP])
+    wait_for(lambda: lists() == [[]] * 3, "services that don't return leave after the warm-up")
+
+
 def test_only_remembered_services_are_withheld_also_after_more_restarts(node):
     stop_with_a_service(node)
     node.start(same_data=True)

@@ -111,72 +111,116 @@ TEST_CASE("a node that listens on all addresses names its own as the name server
   CHECK(node.look_up("nacos", type_ns) == "nacre.example.org.");
 }
 
-TEST_CASE("a service can take the name of another one, but not in another namespace") {
+TEST_CASE("a name that two running services share gets no answer") {
   name_server node;
   node.add("shop", "10.0.0.1");
+  node.add("shop", "10.0.0.3", "port=80&namespaceId=prod");
+  node.add("shop", "10.0.0.4", "port=80&groupName=sales");
   node.add("Shop", "10.0.0.2");
-  CHECK(node.look_up("shop.nacos") == "10.0.0.2");
-  node.add("cart", "10.0.0.3", "port=80&namespaceId=prod");
-  node.add("pay.default-group.prod", "10.0.0.4");
-  CHECK(node.look_up("pay.default-group.prod.nacos") == "NXDOMAIN");
+  for (std::string name : {"shop", "shop.default-group.public", "_shop._tcp", "_http._tcp.shop",
+                           "_http._tcp.shop.default-group.public"})
+    for (auto type : {type_a, type_srv})
+      CHECK_MESSAGE(node.look_up(name + ".nacos", type) == "SERVFAIL", name);
+  CHECK(node.look_up("shop.default-group.prod.nacos") == "10.0.0.3");
+  CHECK(node.look_up("shop.sales.public.nacos") == "10.0.0.4");
   node.deregister("Shop", "10.0.0.2");
+  node.settle();
+  CHECK(node.look_up("shop.nacos") == "10.0.0.1");
   node.deregister("shop", "10.0.0.1");
   node.advance(3min, 1s);
   CHECK(node.look_up("shop.nacos") == "NXDOMAIN");
 }
 
-TEST_CASE("the more specific meaning of a short name wins, and the status reports it") {
+TEST_CASE("a namesake doesn't take a name by returning first after a restart") {
+  name_server node(with_discovery(), name_server::age::warming_up);
+  for (auto name : {"shop", "Shop", "cart"})
+    node.context->naming.directory.await(node.key(name));
+  node.add("Shop", "10.0.0.2");
+  node.add("cart", "10.0.0.3");
+  CHECK(node.look_up("shop.nacos") == "SERVFAIL");
+  CHECK(node.look_up("cart.nacos") == "10.0.0.3");
+  node.warm_up();
+  CHECK(node.look_up("shop.nacos") == "10.0.0.2");
+}
+
+TEST_CASE("a short name with two running services gets no answer, and the status reports it") {
   name_server node;
   auto reports = [&](const std::string& path, const std::string& text) {
     return node.done(http_method::get, "/nacre/admin/" + path).find(text) != std::string::npos;
   };
-  const std::string first = "0 256 80 10-0-0-1-80.ip.nacos.";
   node.add("cart", "10.0.0.3", "port=80&groupName=other");
   node.add("com.example.Pay", "10.0.0.3");
-  std::string name, meaning, service = "shop&groupName=sales";
-  auto add_both = [&](const std::string& meant, const std::string& other) {
-    node.add(meant, "10.0.0.1");
-    CHECK_FALSE(reports("status", "host-name-ambiguous"));
-    node.add(other, "10.0.0.2");
-    CHECK(node.look_up(name, type_srv) == first);
-    CHECK(reports("status", "host-name-ambiguous"));
-    CHECK(reports("status", name + " means " + meaning));
-  };
+  node.done(http_method::post, "/nacos/v2/ns/service?serviceName=a&groupName=sales");
+  std::string name, first = "shop&groupName=sales", second;
   SUBCASE("a service with the name of a group") {
     name = "_shop._tcp.sales.nacos";
-    meaning = "shop.sales.public, not sales.DEFAULT-GROUP.public";
-    add_both(service, "sales");
-    CHECK(reports("why?service=sales@@shop", meaning));
-    CHECK(node.look_up("_http._tcp.sales.nacos", type_srv) == "0 256 80 10-0-0-2-80.ip.nacos.");
-  }
-  SUBCASE("a group with the name of a namespace") {
-    name = "_shop._tcp.sales.prod.nacos";
-    meaning = "shop.sales.prod, not sales.prod.public";
-    add_both(service + "&namespaceId=prod", "sales&groupName=prod");
+    second = "sales";
   }
   SUBCASE("a service with a dot") {
     name = "shop.sales.nacos";
-    meaning = "shop.sales.public, not shop.sales.DEFAULT-GROUP.public";
-    add_both(service, "shop.sales");
+    second = "shop.sales";
   }
-  SUBCASE("a namespace that ends a short name") {
-    node.add("shop", "10.0.0.1", "port=80&namespaceId=pay");
-    CHECK(reports("status", "com.example.pay.nacos means a service of another namespace"));
+  for (int round = 0; round < 2; ++round, std::swap(first, second)) {
+    node.add(first, "10.0.0.1");
+    if (round == 0)
+      node.done(http_method::post, "/nacos/v2/ns/service?ephemeral=true&serviceName=" + second);
+    CHECK(node.look_up(name, type_srv) == "0 256 80 10-0-0-1-80.ip.nacos.");
+    CHECK_FALSE(reports("status", "host-name-ambiguous"));
+    node.add(second, "10.0.0.2");
+    CHECK(node.look_up(name, type_srv) == "SERVFAIL");
+    auto text = name + " gets no answer, because it could mean shop.sales.public or ";
+    CHECK(reports("status", text));
+    CHECK(reports("why?service=sales@@shop", text));
+    CHECK(node.look_up("shop.sales.public.nacos") == (round == 0 ? "10.0.0.1" : "10.0.0.2"));
+    node.done(http_method::del, "/nacos/v1/ns/instance?port=80&ip=10.0.0.1&serviceName=" + first);
+    node.done(http_method::del, "/nacos/v1/ns/instance?port=80&ip=10.0.0.2&serviceName=" + second);
   }
 }
 
-TEST_CASE("no service takes over the names that the guide shows") {
+TEST_CASE("a short name neither blocks a full name nor answers for it") {
+  name_server node;
+  auto reports = [&](const std::string& text) {
+    return node.done(http_method::get, "/nacre/admin/status").find(text) != std::string::npos;
+  };
+  SUBCASE("a group with the name of a namespace") {
+    node.add("shop", "10.0.0.1", "port=80&groupName=sales&namespaceId=prod");
+    node.add("sales", "10.0.0.2", "port=80&groupName=prod");
+    CHECK(node.look_up("_shop._tcp.sales.prod.nacos", type_srv)
+          == "0 256 80 10-0-0-1-80.ip.nacos.");
+    CHECK(reports("_shop._tcp.sales.prod.nacos means shop.sales.prod, not sales.prod.public"));
+  }
+  SUBCASE("a namespace that ends a short name") {
+    node.add("com.example.Pay", "10.0.0.2");
+    node.add("shop", "10.0.0.1", "port=80&namespaceId=pay");
+    CHECK(node.look_up("com.example.pay.nacos") == "SERVFAIL");
+    CHECK(reports("com.example.pay.nacos gets no answer, because it could mean a service of"));
+    node.add("com", "10.0.0.3", "port=80&groupName=example&namespaceId=pay");
+    CHECK(node.look_up("com.example.pay.nacos") == "10.0.0.3");
+    CHECK(reports("com.example.pay.nacos means com.example.pay, not"));
+  }
+  SUBCASE("a shared name that resolvers pass on their way") {
+    node.add("shop", "10.0.0.1", "port=80&namespaceId=prod");
+    node.add("prod", "10.0.0.2");
+    node.add("Prod", "10.0.0.3");
+    CHECK(node.look_up("prod.nacos") == "");
+    CHECK(node.look_up("prod.nacos", type_srv) == "SERVFAIL");
+  }
+}
+
+TEST_CASE("no service takes over or blocks the names that the guide shows") {
   name_server node;
   node.add("shop", "10.0.0.1");
   for (std::string other :
        {"http.shop", "http&groupName=shop", "shop.DEFAULT-GROUP.public", "public",
         "shop.DEFAULT-GROUP&groupName=public", "http.shop.DEFAULT-GROUP.public",
-        "shop&namespaceId=shop", "shop&groupName=nacos"})
+        "shop&namespaceId=shop", "shop&groupName=nacos", "grpc&groupName=shop.DEFAULT-GROUP"})
     node.add(other, "10.0.0.2");
   node.add("http.pay", "10.0.0.2");
   CHECK(node.look_up("_http._tcp.pay.default-group.public.nacos", type_srv) == "NXDOMAIN");
-  for (std::string name : {"shop", "shop.default-group.public", "_http._tcp.shop",
-                           "_http._tcp.shop.default-group.public"})
+  CHECK(node.look_up("_http._tcp.shop.nacos", type_srv) == "SERVFAIL"); // also fits `http.shop`
+  for (std::string name :
+       {"shop", "shop.default-group.public", "_http._tcp.shop.default-group.public",
+        "_grpc._tcp.shop.default-group.public"})
     CHECK_MESSAGE(node.look_up(name + ".nacos", type_srv) == "0 256 80 10-0-0-1-80.ip.nacos.",
                   name);
 }
@@ -185,7 +229,11 @@ TEST_CASE("a service without instances hides no other one") {
   name_server node;
   node.add("shop", "10.0.0.1");
   node.done(http_method::post, "/nacos/v1/ns/service?serviceName=SHOP&protectThreshold=0");
+  CHECK(node.look_up("shop.nacos") == "10.0.0.1");
   node.add("Shop", "10.0.0.2");
+  CHECK(node.done(http_method::get, "/nacre/admin/why?service=Shop")
+          .find(R"("takenBy":"DEFAULT_GROUP@@shop")")
+        != std::string::npos);
   CHECK(node.done(http_method::get, "/nacre/admin/why?service=shop")
           .find(R"("takenBy":"DEFAULT_GROUP@@Shop")")
         != std::string::npos);

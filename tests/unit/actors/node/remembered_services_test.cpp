@@ -131,6 +131,29 @@ TEST_CASE("a missing service is remembered until the warm-up ends") {
   CHECK(node_run(saved).withholds("shop") == !has_ended);
 }
 
+TEST_CASE("pages of names have the remembered services until these return, or the warm-up ends") {
+  node_run first;
+  for (auto name : {"a", "c", "e"})
+    first.register_instance(name, "1.1.1.1");
+  node_run node(first.save());
+  auto page = [&](const std::string& query) {
+    node.settle();
+    return node.done(http_method::get, "/nacos/v1/ns/service/list?" + query);
+  };
+  for (auto name : {"b", "c", "d"})
+    node.register_instance(name, "1.1.1.1", {}, name[0] == 'c');
+  CHECK(page("pageNo=1&pageSize=3") == R"({"count":5,"doms":["a","b","c"]})");
+  CHECK(page("pageNo=2&pageSize=3") == R"({"count":5,"doms":["d","e"]})");
+  CHECK(page("pageNo=3&pageSize=3") == R"({"count":5,"doms":[]})");
+  CHECK(page("pageNo=1&pageSize=9&groupName=other") == R"({"count":0,"doms":[]})");
+  node.deregister("c", "1.1.1.1");
+  node.settle();
+  node.done(http_method::del, "/nacos/v1/ns/service?serviceName=c");
+  CHECK(page("pageNo=1&pageSize=9") == R"({"count":4,"doms":["a","b","d","e"]})");
+  node.warm_up();
+  CHECK(page("pageNo=1&pageSize=9") == R"({"count":2,"doms":["b","d"]})");
+}
+
 TEST_CASE("a further instance of a remembered service needs no save") {
   node_run node;
   node.register_instance("shop", "1.1.1.1");

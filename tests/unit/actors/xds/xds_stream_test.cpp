@@ -99,6 +99,33 @@ TEST_CASE("endpoints are sent again once after a new cluster with their name") {
   CHECK(node.received(2s) == "[cart shop]");
 }
 
+TEST_CASE("a name that two services share keeps its endpoints, cluster and entry") {
+  xds_fixture node;
+  node.add("shop", "10.0.0.1");
+  std::string during, after = "[shop 10.0.0.1 10.0.0.3]";
+  SUBCASE("endpoints") { node.request(eds, {"shop"}); }
+  SUBCASE("Istio") { node.request(istio); }
+  SUBCASE("clusters") {
+    node.request(cds);
+    during = after = "[shop]";
+  }
+  node.received(2s);
+  node.add("Shop", "10.0.0.2");
+  node.add("shop", "10.0.0.3");
+  CHECK(node.received(2s) == during);
+  node.deregister("Shop", "10.0.0.2");
+  CHECK(node.received(2s) == after);
+}
+
+TEST_CASE("a name that a missing service disputes is sent after the warm-up") {
+  xds_fixture node(with_discovery(), xds_fixture::age::warming_up);
+  node.context->naming.directory.await(node.key("Shop"));
+  node.add("shop", "10.0.0.1");
+  node.request(eds, {"shop"});
+  CHECK(node.received(74s) == "");
+  CHECK(node.received(2s) == "[shop 10.0.0.1]");
+}
+
 TEST_CASE("a client that reads slowly gets the newest state") {
   xds_fixture node;
   node.call->reads = false;
