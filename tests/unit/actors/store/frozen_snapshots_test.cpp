@@ -98,11 +98,10 @@ std::map<int, std::vector<command>> frozen_commands() {
 replicated_state state_of_format(int format) {
   replicated_state state;
   std::uint64_t number = 0;
-  auto run = [&](const command& x) {
+  auto run = [&](const command& x, std::uint8_t rules = 2) {
     ++number;
     CAPTURE(number);
     auto at_ms = static_cast<std::int64_t>(1'000 * number);
-    std::uint8_t rules = has_new_rules(x) ? 3 : 2;
     REQUIRE(state.apply({1, number, 0, "10.0.0.9", at_ms, x, rules}, number).done.ok());
   };
   if (format >= 11) // only a new group imports
@@ -111,7 +110,7 @@ replicated_state state_of_format(int format) {
       run(x);
   for (auto& [since, commands] : frozen_commands())
     for (auto& x : since <= format ? commands : std::vector<command>())
-      run(x);
+      run(x, since == 13 ? 3 : 2);
   return state;
 }
 
