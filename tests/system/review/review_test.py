@@ -224,6 +224,31 @@ def restore_a_backup(site, restored):
     site.run("ann", "configs", "publish", "other", text="direct")
 
 
+def restore_overdue_drafts(site, restored):
+    """Both drafts are closed after the backup, and their time passes before the restore."""
+    site.run("nacos", "review", "on")
+    rejected, planned = (site.submit(site.home, "other", x) for x in ("rejected", "planned"))
+    site.run("ann", "drafts", "submit-removal", "app.yaml")
+    number = site.run("ann", "drafts", "-o", "name").split()[0]
+    shown = json.loads(site.send(site.home, "bob", "GET", f"{DRAFTS}/comparison", id=number))
+    site.send(site.home, "bob", "POST", f"{DRAFTS}/approve", publishAt=int((time.time() + 3600) * 1000), **planned)
+    site.schedule(site.home, rejected)
+    at_ms = site.schedule(site.home, {"id": number, "digest": shown["digest"]})
+    file = str(restored.folder / "backup.db")
+    commands.run(site.home, "backup", file, "--context", "nacos", server=False)
+    site.run("bob", "drafts", "reject", rejected["id"], "--reason", "wrong")
+    site.run("ann", "drafts", "withdraw", number)
+    time.sleep(max(0, at_ms / 1000 - time.time()))
+    commands.run(restored, "restore", file, "--data-dir", str(restored.data), server=False)
+    site.start([restored])
+
+    drafts = json.loads(site.send(restored, "bob", "GET", DRAFTS, state="all"))["drafts"][:3]
+    check_equal([x["state"] for x in drafts], ["failed", "scheduled", "failed"], f"the newest drafts: {drafts}")
+    check("backup was restored" in drafts[0]["reason"], f"the reason: {drafts[0]}")
+    for name, content in (("other", "direct"), ("app.yaml", "a: 1\nb: 2\n")):
+        check_equal(site.send(restored, "ann", "GET", CONFIGS, **key(name)), content, f"the content of {name}")
+
+
 def test(run):
     site = Site(run.cluster())
     site.start(site.nodes, same_data=False)
@@ -236,6 +261,8 @@ def test(run):
     print("passed: restart from snapshots")
     restore_a_backup(site, run.node("restored"))
     print("passed: backup")
+    restore_overdue_drafts(site, run.node("restored-late"))
+    print("passed: overdue drafts in a backup")
 
 
 if __name__ == "__main__":
