@@ -69,7 +69,7 @@ void client_core::start() {
     log(log_level::warning, "there is no option " + name);
   if (!options.cache_folder.empty() && !invalid)
     copies =
-      sdk::make_disk_copies(options.cache_folder, options.namespace_id,
+      sdk::make_disk_copies(options.cache_folder, options.namespace_id, sdk::server_names(options),
                             [this](log_level level, std::string_view text) { log(level, text); });
   auto on_wake = [this] {
     if (decisions)

@@ -75,6 +75,14 @@ std::unique_ptr<host> make_host(const option_values& options,
                                        options.run_callbacks);
 }
 
+std::vector<std::string> server_names(const option_values& options) {
+  auto all = connection_options_of(options);
+  for (auto& server : all.servers)
+    if (auto x = parse_server_address(server))
+      server = x->text() + (x->path.empty() ? all.context_path : x->path);
+  return std::move(all.servers);
+}
+
 std::unique_ptr<host> make_empty_host(std::function<void()> on_wake) {
   return std::make_unique<memory_host>(
     std::make_shared<memory_world>(), [](log_level, std::string_view) {}, std::move(on_wake),

@@ -1,5 +1,6 @@
 #include "files/disk_copies.hpp"
 
+#include <algorithm>
 #include <filesystem>
 #include <utility>
 
@@ -44,12 +45,35 @@ std::uint64_t state_of(const fs::path& folder) {
   return state;
 }
 
+/// A folder has the name of one server, so that a list that gains another one keeps its copies.
+fs::path folder_of_copies(const fs::path& folder, const std::string& namespace_id,
+                          std::vector<std::string> servers) {
+  auto start = (folder / "copies" / ("namespace-" + file_name(namespace_id))).string();
+  auto folder_for = [&](std::string_view x) {
+    return start + "-server-" + std::to_string(hash_of(x));
+  };
+  std::sort(servers.begin(), servers.end());
+  fs::path chosen = folder_for(servers.empty() ? "" : servers.front());
+  auto newest = fs::file_time_type::min();
+  std::error_code failed;
+  for (auto& x : servers)
+    if (auto time = fs::last_write_time(folder_for(x), failed); !failed && time > newest) {
+      newest = time;
+      chosen = folder_for(x);
+    }
+  // The client of 0.2.0 names no server. Its copies move, so that only one cluster gets them.
+  if (newest == fs::file_time_type::min())
+    fs::rename(start, chosen, failed);
+  return chosen;
+}
+
 class disk_copies : public copies {
 public:
   using log_writer = std::function<void(log_level, std::string_view)>;
 
-  disk_copies(const fs::path& folder, const std::string& namespace_id, log_writer log)
-    : copies_(folder / "copies" / ("namespace-" + file_name(namespace_id))),
+  disk_copies(const fs::path& folder, const std::string& namespace_id,
+              const std::vector<std::string>& servers, log_writer log)
+    : copies_(folder_of_copies(folder, namespace_id, servers)),
       service_failover_(folder / "naming" / file_name(namespace_id) / "failover"),
       config_failover_(folder / "config" / "data"),
       tenant_(namespace_id == "public" ? "" : namespace_id),
@@ -134,9 +158,10 @@ std::string disk_copies::failover(const config_key& x) {
 } // namespace
 
 std::unique_ptr<copies> make_disk_copies(std::string folder, std::string namespace_id,
+                                         const std::vector<std::string>& servers,
                                          std::function<void(log_level, std::string_view)> log) {
   return std::make_unique<disk_copies>(
-    folder, namespace_id.empty() ? "public" : std::move(namespace_id), std::move(log));
+    folder, namespace_id.empty() ? "public" : std::move(namespace_id), servers, std::move(log));
 }
 
 } // namespace nacre::sdk

@@ -42,9 +42,10 @@ struct test_folder {
 };
 
 struct logged_copies {
-  explicit logged_copies(const fs::path& folder, const std::string& namespace_id = "")
+  explicit logged_copies(const fs::path& folder, const std::string& namespace_id = "",
+                         const std::vector<std::string>& servers = {"a"})
     : copies(
-      make_disk_copies(folder.string(), namespace_id,
+      make_disk_copies(folder.string(), namespace_id, servers,
                        [this](log_level, std::string_view text) { logs.emplace_back(text); })) {}
 
   std::vector<std::string> logs;
@@ -73,6 +74,47 @@ TEST_CASE("copies are read again, whatever their names are") {
   for (auto& file : folder.files())
     CHECK((fs::status(file).permissions() & (fs::perms::group_all | fs::perms::others_all))
           == fs::perms::none);
+}
+
+TEST_CASE("a list of servers that changes keeps its copies, and other servers have their own") {
+  test_folder folder;
+  const config_key key("a.yaml");
+  auto load = [&](const std::vector<std::string>& servers) {
+    return logged_copies(folder.path, "", servers).copies->load(key);
+  };
+  logged_copies(folder.path, "", {"c", "b"}).copies->save(key, "prod");
+  CHECK(load({"x", "y"}) == "");
+  logged_copies(folder.path, "", {"x", "y"}).copies->save(key, "test");
+  CHECK(load({"b", "c"}) == "prod");
+  CHECK(load({"a", "b", "c"}) == "prod");
+  CHECK(load({"x", "y"}) == "test");
+  logged_copies(folder.path, "", {"a", "b", "c"}).copies->save(key, "");
+  CHECK(load({"b", "c"}) == "");
+}
+
+TEST_CASE("the first client takes over the copies that name no server") {
+  test_folder folder;
+  auto old = folder.path / "copies/namespace-public";
+  fs::create_directories(old);
+  REQUIRE(write_checked(old / "config-G%40%40a.yaml", "old").empty());
+  for (int start = 0; start < 2; ++start)
+    CHECK(logged_copies(folder.path).copies->load(config_key("a.yaml", "G")) == "old");
+  CHECK(logged_copies(folder.path, "", {"b"}).copies->load(config_key("a.yaml", "G")) == "");
+}
+
+TEST_CASE("a process that starts during an outage gets no copies of another cluster") {
+  test_folder folder;
+  fake_server server;
+  auto content_from = [&](const std::string& servers) {
+    client registry(server.options().cache_folder(folder.path.string()).set("serverAddr", servers));
+    auto text = registry.watch_config("a.yaml");
+    return text.wait() ? "none" : text.current()->content;
+  };
+  server.set_config("a.yaml", "x: 1");
+  CHECK(content_from("10.0.0.2") == "x: 1");
+  server.fail_with({error_code::unavailable, "all servers are down"});
+  CHECK(content_from("10.0.0.1; http://10.0.0.2:8848/nacos") == "x: 1");
+  CHECK(content_from("10.0.0.2:8948") == "none");
 }
 
 TEST_CASE("each kind of damage is noticed") {
