@@ -141,8 +141,7 @@ def test_a_flood_of_checks_delays_no_other_client_and_fails_no_publish(site):
     # Their mistake is at the end, and is slow to find.
     long, medium, short = (nested(b"[", b"1,", b"]", x - KIB) + b"]"
                            for x in (MESSAGE // 10, LONGEST_UNQUEUED + 192 * KIB // SLOWNESS, LONGEST_UNQUEUED))
-    # A content that alone needs the whole time is published in every namespace. So the backlog of
-    # the refusing one comes from many that are quick to check.
+    # The backlog of the refusing namespace comes from many contents that are quick to check.
     contents = {"short checks": short, "short publishes": short, "refused publishes": medium}
     end = time.monotonic() + FLOOD_S
 

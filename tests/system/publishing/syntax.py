@@ -104,6 +104,20 @@ def test_a_namespace_refuses_in_each_api_unless_forced(site):
     check(SECRET not in node.log_text() + json.dumps(node.get("/nacre/admin/audit")), "a log quotes a value")
 
 
+def test_a_content_beyond_a_limit_needs_force_where_broken_ones_are_refused(site):
+    node = site.start_open(REFUSING)
+    declarations = "".join(f'<!ENTITY e{x} "">' for x in range(230))
+    for number, padding in enumerate(("", " " * len(PADDING))):
+        for way in (CONFIGS, GRPC):
+            data_id, content = f"{number}-{way == GRPC}.xml", f"<!DOCTYPE a [{declarations}]><a><b></a>{padding}"
+            is_accepted, text, _ = publish(site, node, way, data_id, "prod", content)
+            check(not is_accepted and "reached a limit" in text and "force=true" in text, f"{way}: {text}")
+            check(stored(node, data_id) is None, f"{way}: a refused content is stored")
+            check(publish(site, node, way, data_id, "test", content)[0], f"{way}: another namespace refuses")
+            check(publish(site, node, way, data_id, "prod", content, force="true")[0], f"{way}: force is refused")
+    check(publish(site, node, CONFIGS, "spring.yaml", "prod", "a: {b:[1]}")[0], "syntax that only Spring reads is refused")
+
+
 def test_the_extension_or_else_the_type_chooses_the_format(site):
     node = site.start_open("nacre.configs.refuse-broken=*")
     for data_id, content, more, is_valid in (
