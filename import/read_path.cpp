@@ -51,6 +51,7 @@ import_set read_source(const fs::path& file, const import_place& place, sql_neig
     throw import_error("it is compressed. Unpack it first");
   if (has_extension(file, ".zip"))
     return read_archive(file, place);
+  others.file = file.filename().string();
   auto set = read_sql(open_bytes(file), {import_bytes_max}, &others);
   if (!set)
     set.emplace().note("it is left out: " + std::string(no_nacos_table));

@@ -103,8 +103,28 @@ void refuse_dependent(const sql_database& tables, bool follows_another) {
                                  + join_the_files);
 }
 
+/// A schema has no configurations, and a file that adds some has no definition and no accounts.
+bool is_complete_dump(sql_database& tables) {
+  auto configs = tables.find("config_info");
+  return configs != tables.end() && !configs->second.rows.empty()
+         && (!configs->second.defined.empty()
+             || (!tables["users"].rows.empty() && !tables["roles"].rows.empty()));
+}
+
+/// Merging would bring back what was removed between the two, and nothing says which is newer.
+void refuse_second_dump(const std::string& database, sql_neighbours& folder) {
+  // PostgreSQL's default schema doesn't tell databases apart.
+  auto is_unnamed = [](const std::string& x) { return x.empty() || x == "public"; };
+  for (auto& [other, file] : folder.dumps)
+    if (other == database || is_unnamed(other) || is_unnamed(database))
+      throw import_error("it is a second complete dump, after " + printable(file)
+                         + ". Keep only the newest one in the folder. If they are of different "
+                           "databases, import each file by its own path");
+  folder.dumps.emplace(database, folder.file);
+}
+
 /// A second dump of roles or permissions may be meant to revoke some, but merging can only add.
-/// Complete dumps are merged, because they may be of different databases.
+/// Complete dumps of different databases are merged.
 void refuse_second_table_of_rights(sql_database& tables, sql_neighbours& folder) {
   bool are_complete = !tables["users"].rows.empty() && folder.referring.roles.empty()
                       && folder.referring.permissions.empty();
@@ -163,6 +183,8 @@ std::optional<import_set> read_sql(const byte_source& source, const sql_limits& 
   if (!found)
     return folder ? only_a_note(all) : std::nullopt;
   auto* tables = &found->second;
+  if (folder && is_complete_dump(*tables))
+    refuse_second_dump(found->first, *folder);
   refuse_dependent(*tables, folder && folder->database);
   // DataGrip names the database only in rows, so the file of an empty table lacks the name.
   if (folder && has_nacos_configs(*tables)

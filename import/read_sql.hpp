@@ -1,5 +1,6 @@
 #pragma once
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -15,6 +16,10 @@ namespace nacre {
 struct sql_neighbours {
   /// The name of the database of Nacos, which may be empty. Nothing if no file had one.
   std::optional<std::string> database;
+  /// The name of the file that is being read.
+  std::string file;
+  /// The files with complete dumps, by the name of their database.
+  std::map<std::string, std::string> dumps;
   /// Whether a file had tables of Nacos.
   bool has_tables = false;
   /// Which of the tables `roles` and `permissions` had rows.

@@ -278,8 +278,31 @@ def test_a_folder_can_have_one_file_for_each_table(node):
     of_datagrip["nacos_tenant_info.sql"] = "create table tenant_info (kp text, tenant_id text);"
     has(nacre(node, "import", write(node.folder / "datagrip", of_datagrip)), "7 unchanged")
     # The tags of a later complete dump replace the earlier ones.
-    two_dumps = {"1.sql": scaffold().replace("('a', 'db'", "('old', 'db'"), "2.sql": scaffold()}
+    two_dumps = {"1.sql": "USE a;" + scaffold().replace("('a', 'db'", "('old', 'db'"), "2.sql": "USE b;" + scaffold()}
     has(nacre(node, "import", write(node.folder / "two", two_dumps)), "8 unchanged")
+
+
+def test_a_folder_with_two_dumps_of_one_database_is_refused(node):
+    schema = "CREATE TABLE config_info (data_id text, group_id text, content text, tenant_id text, type text);\n"
+    older = scaffold() + configs_sql({"removed.yml": "a: 1"})
+
+    def folder(first, second):
+        return write(node.folder / "init", {"1.sql": first, "2.sql": second})
+
+    refusal = ("2.sql: it is a second complete dump, after 1.sql", "Keep only the newest one")
+    has(fails_to_start(node, f"nacre.import.initial={folder(older, scaffold())}"), *refusal)
+    # As the remedy says for different databases.
+    node.start(True, [f"nacre.import.initial={node.folder}/init/1.sql,{node.folder}/init/2.sql"])
+    check_equal(content(node, "removed.yml"), "a: 1", "a configuration of the first file")
+
+    for first, second in (("USE nacos;", "USE nacos;"), ("", "USE nacos;"), ("USE nacos;", "")):
+        has(nacre(node, "import", folder(first + older, second + scaffold()), status=1), *refusal)
+    has(nacre(node, "import", folder(*(schema + configs_sql({x: "1"}) for x in "ab")), status=1), *refusal)
+
+    accounts = insert("users", "username, password", [("febs", HASH)]) + insert("roles", "username, role", [("febs", "ROLE_ADMIN")])
+    for first, second in ((schema + accounts, older), (older, schema), (schema + scaffold(), configs_sql({"removed.yml": "a: 1"})),
+                          (f"USE dev; {older}", f"USE prod; {scaffold()}")):
+        has(nacre(node, "import", folder(first, second)), "9 unchanged")
 
 
 def test_a_folder_grants_no_role_that_its_database_would_not_have(node):
