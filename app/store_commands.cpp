@@ -110,7 +110,9 @@ void restore(cli::call& c) {
   auto how = wanted_if_incomplete(c);
   store_gaps gaps;
   cli::run_with_progress("restoring " + c["FILE"] + " to " + name, [&] {
-    gaps = restore_store(c["FILE"], folder, {random_id(), random_id()}, replace, how);
+    wall_time now(std::chrono::duration_cast<milliseconds>(
+      std::chrono::system_clock::now().time_since_epoch()));
+    gaps = restore_store(c["FILE"], folder, {random_id(), random_id()}, replace, how, now);
   });
   if (auto lack = report_gaps(gaps); lack && how == if_incomplete::refuse)
     throw cli::failure(*lack
