@@ -1,5 +1,6 @@
 #include "app/store_commands.hpp"
 
+#include <chrono>
 #include <iostream>
 #include <optional>
 
@@ -14,6 +15,7 @@
 #include "cli/progress.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
+#include "protocol/text/json_reader.hpp"
 
 namespace nacre {
 
@@ -70,6 +72,46 @@ store_gaps download_backup(cli::call& c) {
   return back_up_store(fetch, "the store of the node", file, wanted_if_incomplete(c));
 }
 
+/// A node that is cut off keeps running, but gets no changes. @throws cli::failure
+void require_leader(const std::string& store_report) {
+  json_answer answer(store_report);
+  if (answer.root()["leader"].string().value_or("0") == "0")
+    throw cli::failure("the node has no leader, so the backup may lack the latest changes. Use "
+                       "another node if one has a leader");
+}
+
+/// @throws cli::failure
+std::string store_report_of(cli::node_client& node) {
+  try {
+    return node.get("/nacre/admin/store");
+  } catch (const cli::failure& failed) {
+    throw cli::failure("the node doesn't say whether it has a leader, so the backup may lack the "
+                       "latest changes: "
+                       + std::string(failed.what()));
+  }
+}
+
+/// Nothing if no node with this folder listens on the port.
+std::optional<std::string> local_store_report(const cli::call& c, const local_settings& node,
+                                              const fs::path& folder) {
+  cli::server here{.address = local_address(node.values), .data_dir = folder};
+  auto running = data_folder_of(here.address);
+  std::error_code unknown;
+  if (running.empty() ? node.names_folder : !fs::equivalent(running, folder, unknown))
+    return std::nullopt;
+  here.read_credential();
+  cli::node_client client({here}, c.timeout());
+  try {
+    return store_report_of(client);
+  } catch (const cli::failure&) {
+    // In a container, even root can't see the files of the node's process, so only an answer
+    // shows that it runs.
+    if (running.empty())
+      return std::nullopt;
+    throw;
+  }
+}
+
 /// @param origin is added to the name of the file
 void report_backup(cli::call& c, const store_gaps& gaps, const std::string& origin = {}) {
   auto lack = report_gaps(gaps);
@@ -82,8 +124,10 @@ void report_backup(cli::call& c, const store_gaps& gaps, const std::string& orig
 }
 
 void back_up(cli::call& c) {
-  if (c.has("--server") || c.has("--context"))
-    return report_backup(c, download_backup(c));
+  if (c.has("--server") || c.has("--context")) {
+    report_backup(c, download_backup(c));
+    return require_leader(store_report_of(c.node()));
+  }
   auto node = c.node_here();
   auto folder = source_of_backup(node);
   auto& file = c["FILE"];
@@ -92,6 +136,8 @@ void back_up(cli::call& c) {
   cli::run_with_progress("writing " + file, [&] { gaps = back_up_store(folder, file, how); });
   bool was_found = !node.names_folder && !node.names_port;
   report_backup(c, gaps, was_found ? ", from " + shown_folder(folder) : "");
+  if (auto report = local_store_report(c, node, folder))
+    require_leader(*report);
 }
 
 void restore(cli::call& c) {

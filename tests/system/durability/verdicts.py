@@ -51,6 +51,23 @@ def test_empty_node_that_reaches_nobody_serves_no_configurations(site):
     check(status != 0 and "use another node" in text, f"a backup of it is refused: {text}")
 
 
+def test_backup_of_a_node_that_is_cut_off_is_written_but_fails(site):
+    a, b, c = cluster_with_app(site)
+    here = ("--port", a.port)
+    ways = {"remote": ("--server", a.address), "port": here, "folder": (*here, "--data-dir", a.data)}
+    for name, way in ways.items():
+        a.succeed("backup", f"connected-{name}", *way)
+    site.isolate(a, (b, c))
+    wait_for(lambda: a.store()["leader"] == "0", "the node has no leader")
+    for name, way in ways.items():
+        status, text = a.command("backup", name, *way)
+        check(status == 1 and f"written: {name}" in text and "has no leader" in text, f"{name}: {status} {text}")
+        a.succeed("store", "check", name)
+    a.succeed("backup", "other", *here, "--data-dir", b.data)
+    a.kill()
+    a.succeed("backup", "stopped", *ways["folder"])
+
+
 def test_empty_node_without_a_leader_serves_no_configurations(site):
     a, b, c = cluster_with_app(site)
     a.kill()
