@@ -15,7 +15,7 @@ option type_option() {
 
 option force_option() {
   return {"--force", "",
-          "Accept a syntax error in a rollout, or in a namespace that refuses broken contents."};
+          "Accept a content that fails the syntax check, or that replaces an encrypted one."};
 }
 
 fields config_of(const call& c) {

@@ -6,6 +6,7 @@
 #include "cli/command_table.hpp"
 #include "cli/config_arguments.hpp"
 #include "cli/confirm.hpp"
+#include "cli/encrypted_config.hpp"
 #include "cli/missing_configs.hpp"
 #include "cli/pages.hpp"
 #include "cli/read_content.hpp"
@@ -95,6 +96,7 @@ void publish_config(call& c) {
   parameters.emplace_back("content", read_content(c["FILE"]));
   if (is_blank(parameters.back().second))
     throw failure("the content is empty, so nothing was published");
+  refuse_to_replace_encrypted(c);
   add_publish_options(c, parameters);
   if (!c.has("--type") && !has_type_to_keep(c))
     parameters.emplace_back("type", type_by_name(c["CONFIG"]));

@@ -5,6 +5,7 @@
 #include "cli/command_table.hpp"
 #include "cli/config_arguments.hpp"
 #include "cli/confirm.hpp"
+#include "cli/encrypted_config.hpp"
 #include "cli/future_time.hpp"
 #include "cli/line_diff.hpp"
 #include "cli/read_content.hpp"
@@ -167,6 +168,7 @@ void send_draft(call& c, fields parameters) {
 }
 
 void submit_content(call& c) {
+  refuse_to_replace_encrypted(c);
   auto parameters = config_of(c);
   if (!c.has("--type") && is_new_config(c, parameters))
     parameters.emplace_back("type", type_by_name(c["CONFIG"]));

@@ -6,6 +6,7 @@
 #include "cli/check_process.hpp"
 #include "cli/command_table.hpp"
 #include "cli/config_arguments.hpp"
+#include "cli/encrypted_config.hpp"
 #include "cli/progress.hpp"
 #include "cli/read_content.hpp"
 #include "cli/rollout_driver.hpp"
@@ -109,6 +110,7 @@ void start_rollout(call& c) {
   auto content = read_content(c["FILE"]);
   if (is_blank(content))
     throw failure("the content is empty, so nothing was changed");
+  refuse_to_replace_encrypted(c);
   fields details;
   add_publish_options(c, details);
   local_rollout_host host(c);

@@ -1,16 +1,16 @@
-"""The syntax check in each API and command, and short rollouts on one node."""
+"""The syntax check in each API and command, encrypted contents, and short rollouts on one node."""
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.program import main
 from tests.system.guards.site import play
-from tests.system.publishing import rollouts, syntax
+from tests.system.publishing import encrypted, rollouts, syntax
 
 # The rollouts mostly wait.
 AT_A_TIME = 4
 
 
 def test(run):
-    run_cases(cases_of(rollouts, syntax, names=run.options.names), lambda case: play(run, case), AT_A_TIME)
+    run_cases(cases_of(encrypted, rollouts, syntax, names=run.options.names), lambda case: play(run, case), AT_A_TIME)
 
 
 if __name__ == "__main__":

@@ -1,0 +1,32 @@
+#include "cli/encrypted_config.hpp"
+
+#include "cli/config_arguments.hpp"
+#include "config/config_error.hpp"
+#include "protocol/text/json_reader.hpp"
+
+namespace nacre::cli {
+
+void refuse_to_replace_encrypted(call& c) {
+  // SDKs encrypt no other names.
+  if (c.has("--force") || !c.grouped("CONFIG").name.starts_with("cipher-"))
+    return;
+  auto key = config_of(c);
+  key.emplace_back("consistency", "linearizable");
+  std::string state = " is encrypted";
+  try {
+    json_answer stored(c.node().get("/v3/admin/cs/config", key));
+    if (stored.root()["data"]["encryptedDataKey"].string().value_or("").empty())
+      return;
+  } catch (const not_permitted& x) {
+    state = " may be encrypted (" + std::string(x.what()) + ')';
+  } catch (const failure& x) {
+    if (x.status() == exit_status::not_found)
+      return;
+    throw;
+  }
+  throw failure(printable(c["CONFIG"]) + state
+                + ", and this would replace it by plain text. Use an SDK with the encryption "
+                  "plugin, or add --force");
+}
+
+} // namespace nacre::cli
