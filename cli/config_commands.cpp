@@ -1,4 +1,5 @@
 // The commands for configurations.
+#include <chrono>
 #include <iostream>
 #include <optional>
 
@@ -12,7 +13,9 @@
 #include "cli/read_content.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
+#include "config/visible_text.hpp"
 #include "protocol/configs/config_rules.hpp"
+#include "protocol/configs/content_format.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre::cli {
@@ -34,7 +37,9 @@ std::string find_config(call& c, fields more = {}) {
 }
 
 /// For reads that decide about a write: an isolated node doesn't know the latest changes.
-void require_current_config(call& c) { find_config(c, {{"consistency", "linearizable"}}); }
+std::string require_current_config(call& c) {
+  return find_config(c, {{"consistency", "linearizable"}});
+}
 
 void list_configs(call& c) {
   text_table rows({"CONFIG", "TYPE", "CHANGED", "MD5"});
@@ -62,21 +67,37 @@ void get_config(call& c) {
   c.show(json, answer.root()["data"]["content"].string().value_or(""));
 }
 
-bool has_type_to_keep(call& c) {
+/// Nothing if a publish must name the type. Empty if the stored one is unknown.
+std::optional<std::string> type_to_keep(call& c) {
   try {
-    require_current_config(c);
-    return true;
+    json_answer stored(require_current_config(c));
+    return std::string(stored.root()["data"]["type"].string().value_or(""));
   } catch (const not_permitted&) {
     // This user may only write. A new configuration still needs the type of its extension.
-    return type_by_name(c["CONFIG"]) == "text";
+    return type_by_name(c["CONFIG"]) == "text" ? std::optional<std::string>("") : std::nullopt;
   } catch (const server_failure& x) {
     throw failure("nothing was published, as the present type can't be read (see --type): "
                   + std::string(x.what()));
   } catch (const failure& x) {
     if (x.status() != exit_status::not_found)
       throw;
-    return false;
+    return std::nullopt;
   }
+}
+
+/// Nacos' API accepts broken contents, so the command checks them itself. The node reports a
+/// content on which the check gives up.
+void refuse_broken_content(const call& c, const std::string& content, std::string_view type) {
+  auto data_id = c.grouped("CONFIG").name;
+  auto format = format_of(data_id, type, "");
+  if (!format || c.has("--force"))
+    return;
+  using clock = std::chrono::steady_clock;
+  auto end = clock::now() + syntax_timeout;
+  auto found = syntax::check(format->what, content, [end] { return clock::now() >= end; });
+  if (found.what == syntax::verdict::kind::broken)
+    throw failure(with_visible_characters(syntax_message(data_id, *format, found))
+                  + ". To publish it anyway, add --force");
 }
 
 /// Clients don't find a configuration in a misspelled namespace. Scripts may publish before anybody
@@ -93,13 +114,16 @@ void warn_of_missing_namespace(call& c) {
 void publish_config(call& c) {
   warn_of_missing_namespace(c);
   auto parameters = config_of(c);
-  parameters.emplace_back("content", read_content(c["FILE"]));
-  if (is_blank(parameters.back().second))
+  auto content = read_content(c["FILE"]);
+  if (is_blank(content))
     throw failure("the content is empty, so nothing was published");
   refuse_to_replace_encrypted(c);
   add_publish_options(c, parameters);
-  if (!c.has("--type") && !has_type_to_keep(c))
+  auto type = c.has("--type") ? std::optional(c["--type"]) : type_to_keep(c);
+  if (!type)
     parameters.emplace_back("type", type_by_name(c["CONFIG"]));
+  refuse_broken_content(c, content, type.value_or(""));
+  parameters.emplace_back("content", std::move(content));
   // In later versions of the API, a request also replaces the details that it doesn't contain.
   c.node().send("POST", "/v1/cs/configs", parameters);
   c.out << "published: " << printable(c["CONFIG"]) << '\n';

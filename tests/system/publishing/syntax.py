@@ -186,7 +186,16 @@ def test_commands_warn_refuse_and_check(site):
         return command
 
     check_equal(run(0, "publish", "good.yaml", "valid").errors, "", "errors for a valid content")
-    warned = run(0, "publish", "app.yaml", "broken", namespace="test")
+    check_equal(run(1, "publish", "app.yaml", "broken", namespace="test").errors,
+                f"nacre: app.yaml {MISTAKE}. To publish it anyway, add --force\n", "the refusal in any namespace")
+    check_equal(stored(node, "app.yaml", "test"), None, "the content after the refusal")
+    run(1, "publish", "typed", "broken", "--type", "yaml", namespace="test")
+    run(0, "publish", "typed", "valid", "--type", "yaml", namespace="test")
+    check("has the type yaml" in run(1, "publish", "typed", "broken", namespace="test").errors, "the stored type counts")
+    run(0, "publish", "text", "broken", namespace="test")
+    check("not checked" in run(0, "publish", "spring.yaml", text="a: {b:[1]}", namespace="test").errors,
+          "syntax that only Spring reads")
+    warned = run(0, "publish", "app.yaml", "broken", "--force", namespace="test")
     check(warned.output == "published: app.yaml\n" and MISTAKE in warned.errors, warned.output + warned.errors)
     check_equal(run(1, "publish", "app.yaml", "broken").errors,
                 f"nacre: app.yaml {MISTAKE}. To publish it anyway, add --force\n", "the refusal")
