@@ -91,9 +91,7 @@ struct node_context {
   std::shared_ptr<cluster_context> cluster;
   /// Empty unless the node runs alone although members are configured.
   cell<std::optional<ignored_members>> ignores_members;
-  /// Whether the data folder is lost with the container, and whether it had data of Nacos at the
-  /// start. Set before the ports open.
-  bool lacks_volume = false;
+  /// Whether the data folder had data of Nacos at the start. Set before the ports open.
   bool has_nacos_folder = false;
   /// Nacos has written to it after the first import.
   bool has_newer_copies = false;

@@ -34,9 +34,12 @@ std::optional<std::pair<dev_t, std::string>> mount_of(const std::filesystem::pat
 
 } // namespace
 
-bool is_in_container_layer(const options& opts) {
+void require_volume(const options& opts) {
   auto layer = mount_of(opts.container_layer);
-  return layer && layer == mount_of(opts.data_dir);
+  if (layer && layer == mount_of(opts.data_dir))
+    throw store_error("the data folder is not a volume, so configurations and users would be lost "
+                      "with the container. Mount a volume at "
+                      + std::filesystem::absolute(opts.data_dir).string());
 }
 
 void create_data_folder(const std::filesystem::path& folder) {

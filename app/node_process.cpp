@@ -123,9 +123,7 @@ void log_missing_authentication(const access_options& access) {
 
 void log_data_folder(const node_context& node) {
   for (auto& x : data_folder_problems(node, {}))
-    if (x.name == "no-volume")
-      logs::store.warn("no-volume: {}; {}", x.what, x.remedy);
-    else if (x.name == "nacos-data-unused")
+    if (x.name == "nacos-data-unused")
       logs::store.warn("nacos-data-unused: {}; {}", x.what, x.remedy);
     else
       logs::store.warn("import-empty: {}; {}", x.what, x.remedy);
@@ -220,7 +218,7 @@ bool node_process::start() {
   manager_.report(false, "starting");
   context_->access.servers = start_identity_servers(opts.access);
   create_data_folder(opts.data_dir);
-  context_->lacks_volume = is_in_container_layer(opts);
+  require_volume(opts);
   context_->audit = std::make_shared<audit_log>(opts.data_dir, opts.audit, context_->clock);
   io_.start();
   if (opts.mode == node_mode::cluster) {

@@ -350,7 +350,7 @@ std::vector<option_row> node_rows() {
           .help = "Folder for the node's files. It is created at startup."},
          at(&options::data_dir), "the path of a folder", not_empty),
     text({.keys = {"nacre.container-layer"},
-          .help = "A folder that is lost with the container. The node warns if its data folder is "
+          .help = "A folder that is lost with the container. The node exits if its data folder is "
                   "on the same mount. The image sets it to /home."},
          at(&options::container_layer), "the path of a folder", any_text),
     list({.keys = {"nacre.import.initial"},

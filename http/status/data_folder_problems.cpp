@@ -34,13 +34,6 @@ std::string unused_nacos_data(const node_context& node) {
 std::vector<problem> data_folder_problems(const node_context& node, const std::string& self) {
   std::vector<problem> all;
   auto& folder = node.options.data_dir;
-  if (node.lacks_volume)
-    all.push_back({"no-volume", false, self,
-                   "its data folder is not a volume, so its configurations and users are lost with "
-                   "the container",
-                   "mount a volume at " + std::filesystem::absolute(folder).string()
-                     + ". If the node has data, first run nacre backup, copy the file out of the "
-                       "container, and restore it into the volume"});
   if (!node.store.is_shown || why_no_configs(node) != obstacle::none)
     return all;
   if (auto what = node.has_nacos_folder ? unused_nacos_data(node) : "";

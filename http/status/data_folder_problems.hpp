@@ -7,7 +7,7 @@
 
 namespace nacre {
 
-/// A data folder without a volume, and data for an import that this node doesn't serve.
+/// Data for an import that this node doesn't serve.
 std::vector<problem> data_folder_problems(const node_context& node, const std::string& self);
 
 } // namespace nacre

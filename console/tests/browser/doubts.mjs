@@ -25,11 +25,11 @@ test("doubt: an empty node that is not ready has no welcome page", async page =>
 test("doubt: the welcome page shows warnings", async page => {
   const problems = [
     {
-      name: "no-volume",
+      name: "import-empty",
       severity: "warning",
       node: "",
-      what: "its data folder is not a volume",
-      remedy: "mount one",
+      what: "nacre.import.initial is set, but there are no configurations",
+      remedy: "use nacre import",
     },
   ];
   await rewrite(page, "admin/", x => {
@@ -38,7 +38,7 @@ test("doubt: the welcome page shows warnings", async page => {
     if (x?.healthy !== undefined) Object.assign(x, { services: 0, problems });
   });
   await open(page, "", "text=Welcome to nacre");
-  await page.getByText("is not a volume").waitFor();
+  await page.getByText("nacre.import.initial is set").waitFor();
 });
 
 test("doubt: the overview shows an outage that only one node knows, also of the last service", async page => {

@@ -1,6 +1,7 @@
 """Starts nacre like the container image does, with the variables, mounts and probes that the examples
 for Nacos' image use: Compose files, Kubernetes manifests, the Helm chart and the operator.
-examples.json has the values. Each example gets one more line, NACOS_AUTH_ENABLE=false, unless it is `unchanged`."""
+examples.json has the values. Each example gets one more line, NACOS_AUTH_ENABLE=false, unless it is `unchanged`,
+and a volume for its data, unless it has `no_volume`."""
 
 import json
 import os
@@ -45,7 +46,7 @@ class Example:
             variables["NACOS_AUTH_ENABLE"] = "false"
         for container in self.containers:
             container.write_names(self.addresses)
-            for path in self.values.get("mounts", ()):
+            for path in {*self.values.get("mounts", ()), *([] if self.values.get("no_volume") else ["data"])}:
                 container.mount(path)
             for path, text in self.values.get("files", {}).items():
                 container.mount(path, text)
@@ -92,9 +93,6 @@ class Example:
             # Commands know the variables of the container, but not those of the start script.
             services = container.execute(["nacre", "services"])
             check(re.search(r"^s\b", services, re.M), f"nacre services: {services}")
-            lacks_volume = "data" not in container.volumes
-            check_equal(["no-volume" in container.output(), "not a volume" in container.execute(["nacre", "status"])],
-                        [lacks_volume] * 2, "warnings of the log and the status")
             self.check_owner(container)
             container.process.send_signal(signal.SIGTERM)
         for container in self.containers:

@@ -17,8 +17,11 @@ CONFIG = "/nacos/v1/cs/configs?dataId=db&group=G"
 
 
 def new_pods(run, network, count):
-    return [Container(network.add_host(), f"nacos-{i}.nacos-hs.default.svc.cluster.local", run.new_folder("pod"),
+    pods = [Container(network.add_host(), f"nacos-{i}.nacos-hs.default.svc.cluster.local", run.new_folder("pod"),
                       run.log("pod"), run.options.nacre, STARTUP) for i in range(count)]
+    for pod in pods:
+        pod.mount("data")
+    return pods
 
 
 def start(pods, **variables):
@@ -78,7 +81,7 @@ def test_one_of_three_pods_returns_first(run, network):
 
 def test_an_existing_cluster_of_one_pod_with_only_its_data_writable(run, network):
     pods = used_pods(run, network, 1)
-    pods[0].read_only, pods[0].volumes = True, ["data"]
+    pods[0].read_only = True
     start(pods)
     check_size(pods[0], 1)
     publish(pods[0])
