@@ -1,5 +1,6 @@
-"""The short name of an LDAP group stands for the only group that has it."""
+"""The short name of an LDAP group only counts for members of all groups that have it."""
 
+from tests.harness import commands
 from tests.harness.checks import check, check_equal
 from tests.harness.nodes import BACKUP
 from tests.harness.web import bearer
@@ -16,6 +17,11 @@ WARNING = "ldap-group-ambiguous"
 
 def new_group(name, unit, member):
     return f"dn: cn={name},{unit}\nchangetype: add\nobjectClass: groupOfNames\ncn: {name}\nmember: {dn_of(member)}"
+
+
+def new_posix_group(name, unit, *members):
+    return (f"dn: cn={name},{unit}\nchangetype: add\nobjectClass: posixGroup\ncn: {name}\ngidNumber: 2"
+            + "".join(f"\nmemberUid: {x}" for x in members))
 
 
 def start(site, server, *settings):
@@ -111,6 +117,7 @@ def test_the_status_warns_while_a_named_group_of_ldap_has_a_namesake(site):
 
     check_equal(rights(node, "root"), [], "a member of the administrators' group")
     check_equal(["operators" in str(x) for x in warnings(site)], [True], "warnings about the option")
+    site.command("status")  # a warning leaves it healthy
     site.await_log(f"{WARNING} operators")
     server.change(f"dn: cn=operators,{BRANCH}\nchangetype: delete")
     check_equal(rights(node, "ROOT"), ["backup"], "this member without the namesake")
@@ -132,3 +139,54 @@ def test_the_size_limit_of_ldap_hides_no_namesake(site):
     token = node.log_in("guest", password_of("guest"))
     check(isinstance(token, str), f"the login of a user with more groups than the limit: {token}")
     check_equal([caller(node, token)[x] for x in ("groups", "admin")], [["team-1", "team-2"], False], "the user")
+
+
+def test_an_entry_of_ldap_that_is_no_group_is_no_namesake(site):
+    server = start_server(site)
+    server.change(NEW_BRANCH, *(
+        f"dn: cn={x},{BRANCH}\nchangetype: add\nobjectClass: organizationalRole\ncn: {x}\nroleOccupant: {dn_of('guest')}"
+        for x in ("staff", "operators", "developers")))
+    node = start(site, server)
+    check_equal([rights(node, x) for x in ("root", "alice", "guest")], [["backup"], ["test"], 403], "rights")
+    check_equal(warnings(site), [], "warnings")
+
+
+def test_twin_groups_of_ldap_with_the_same_members_count(site):
+    server = start_server(site)
+    server.change(NEW_BRANCH, new_posix_group("staff", BRANCH, "root", "alice", "Bob"),
+                  new_posix_group("operators", BRANCH, "root", "nacos"), new_posix_group("developers", BRANCH, "alice"))
+    node = start(site, server)
+    check_equal([rights(node, x) for x in ("root", "alice", "Bob", "guest")], [["backup"], ["test"], [], 403], "rights")
+    check_equal(warnings(site), [], "warnings")
+
+
+def test_twin_groups_of_ldap_with_other_members_count_only_for_members_of_both(site):
+    server = start_server(site)
+    server.change(NEW_BRANCH, new_posix_group("operators", BRANCH, "root", "Bob"), new_posix_group("developers", BRANCH))
+    node = start(site, server)
+    check_equal(rights(node, "root"), ["backup"], "a member of both")
+    check_equal(rights(node, "Bob"), [], "a member of only the twin")
+    check_equal(rights(node, "alice"), [], "a member of a group with an empty twin")
+    check_equal(len(warnings(site)), 2, "warnings")
+
+
+def test_groups_of_ldap_count_if_their_class_is_hidden(site):
+    server = start_server(site, rules=f'access to dn.subtree="{GROUPS}" attrs=objectClass by * none')
+    node = start(site, server)
+    check_equal([rights(node, x) for x in ("root", "alice", "guest")], [["backup"], ["test"], 403], "rights")
+    check_equal(warnings(site), [], "warnings")
+    server.change(NEW_BRANCH, new_group("operators", BRANCH, "Bob"))
+    check_equal([rights(node, x) for x in ("Bob", "ROOT")], [[], []], "rights with a namesake")
+    check_equal(len(warnings(site)), 1, "warnings with a namesake")
+
+
+def test_an_ambiguous_required_group_of_ldap_is_an_error(site):
+    server = start_server(site)
+    server.change(NEW_BRANCH, new_group("Staff", BRANCH, "guest"))
+    node = start(site, server)
+    check_equal(rights(node, "alice"), 403, "a member of the required group")
+    output = commands.run(node, "status", status=commands.UNHEALTHY)
+    check("several LDAP groups have the name staff" in output, output)
+    server.change(f"dn: cn=Staff,{BRANCH}\nchangetype: delete")
+    check_equal(rights(node, "ALICE"), ["test"], "this member without the namesake")
+    site.command("status")
