@@ -1,5 +1,7 @@
 """Only what the operator has named gives rights, whatever users choose at their provider."""
 
+import json
+
 from tests.harness.checks import check, check_equal
 from tests.harness.nodes import CONFIGS
 from tests.harness.web import bearer
@@ -55,6 +57,16 @@ def test_an_id_token_is_no_login_for_programs(site):
     check_equal(backup_status(node, gitea.token(operator, typ="Bearer", nonce="of-a-login")), 200,
                 "a backup with an access token that repeats the nonce")
     check_equal(backup_status(node, console_token(gitea, node, operator)), 200, "one after a login in the console")
+
+
+def test_a_token_like_an_id_token_counts_only_for_a_listed_audience(site):
+    """Dex issues no other access tokens."""
+    provider, [node] = start(site, settings=["nacre.auth.oidc.audiences=api://nacre"])
+    check_equal(backup_status(node, provider.token("root", aud="api://nacre", at_hash="x")), 200, "a backup")
+    check_equal(refusal(node, provider.token("root", at_hash="x")), "token is an ID token, expected an access token",
+                "the reason with only the client's audience")
+    check_equal(refusal(node, provider.token("root", aud="api://nacre", typ="Refresh")),
+                "token is a logout or refresh token, expected an access token", "the reason for a refresh token")
 
 
 def test_a_login_at_another_client_counts_only_for_a_listed_audience(site):
@@ -140,3 +152,48 @@ def test_a_name_counts_if_the_operator_trusts_its_claim(site):
     token = console_token(gitea, node, ann)
     check_equal((caller(node, token)["user"], may_read(node, token)), ("oidc:ann", True), "a link without the option")
     check(not may_read(node, console_token(gitea, node, bob)), "a name without a link still counts")
+
+
+def test_the_status_names_an_entry_that_applies_to_nobody(site):
+    gitea, node = start_with_gitea(site)
+    ann, bob = gitea.sign_up("ann"), gitea.sign_up("bob")
+
+    def warnings():
+        status = node.get("/nacre/admin/status", accessToken=site.admin)
+        check(status["healthy"], f"the status: {status}")
+        return [str(x) for x in status["problems"] if x["name"] == "oidc-entry-unused"]
+
+    give_permission(site, full_name(node, console_token(gitea, node, ann), "ann"))
+    give_permission(site, "group:developers")
+    check_equal(warnings(), [], "warnings about a full name and a group")
+    give_permission(site, f"oidc:{bob}")
+    check_equal([f"oidc:{bob} " in x for x in warnings()], [True], "warnings about a subject before its login")
+    check(may_read(node, console_token(gitea, node, bob)), "the subject gives no permissions")
+    await_links(site)
+    check_equal(warnings(), [], "warnings after that login")
+
+    give_permission(site, "oidc:carol")
+    check(not may_read(node, console_token(gitea, node, gitea.sign_up("carol"))), "the label gives permissions")
+    check_equal(["oidc:carol " in x for x in warnings()], [True], "warnings about a label")
+    site.restart(TRUSTED_NAMES)
+    site.await_provider(True)
+    check_equal(warnings(), [], "warnings with username-claim")
+    site.restart()
+    site.await_provider(True)
+    site.command("users", "remove", "oidc:carol", "--yes")
+    check_equal(warnings(), [], "warnings without the entry")
+
+
+def test_an_exemption_for_a_label_gets_a_warning(site):
+    provider, [node] = start(site)
+
+    def warnings(name):
+        status, text = node.request("PUT", "/nacre/admin/review", bearer(site.admin), exemptUsers=name)
+        check_equal(status, 200, text)
+        return json.loads(text).get("warnings", [])
+
+    check_equal(warnings("oidc:carol"),
+                ["oidc:carol has no effect unless it is a sub. Use the user's full name, with its #"], "for a label")
+    check_equal(warnings(full_name(node, provider.token("carol"), "carol")), [], "for a full name")
+    site.restart(TRUSTED_NAMES)
+    check_equal(warnings("oidc:carol"), [], "with username-claim")

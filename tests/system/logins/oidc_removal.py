@@ -17,6 +17,13 @@ def log_in_twice(provider, node, user, **claims):
     return tokens
 
 
+def remove(node, name):
+    """@returns the output and the warnings"""
+    done = node.execute("users", "remove", name, "--yes", "--server", node.port)
+    check_equal(done.returncode, 0, f"exit status after {done.stderr}")
+    return done.stdout, done.stderr
+
+
 def check_ended(node, tokens, what):
     check_equal([refusal(node, x) for x in tokens], [ENDED] * len(tokens), what)
 
@@ -73,3 +80,32 @@ def test_a_removal_by_full_name_ends_the_logins_of_a_renamed_administrator(site)
     tokens = [*log_in_twice(provider, node, "root"), *log_in_twice(provider, node, "root", preferred_username="other")]
     site.command("users", "remove", caller(node, tokens[0])["user"], "--yes")
     check_ended(node, tokens, "tokens under both labels")
+
+
+def test_a_user_with_a_long_label_gets_an_entry_and_is_removed(site):
+    provider, [node] = start(site)
+    for account, label in (("one", "a" * 190), ("two", "a" + "名" * 63)):
+        tokens = log_in_twice(provider, node, "carol", sub=account, preferred_username=label)
+        name = caller(node, tokens[0])["user"]
+        check(name.startswith(f"oidc:{label[:40]}") and "…#" in name, f"the user is {name}")
+        give_permission(site, name)
+        check(all(may_read(node, x) for x in tokens), "the entry doesn't apply")
+        check(not may_read(node, provider.token("carol", sub="namesake", preferred_username=label)), "a namesake reads")
+        site.command("users", "remove", name, "--yes")
+        check_ended(node, tokens, "tokens after the removal")
+
+
+def test_a_removal_warns_of_a_name_that_may_be_wrong(site):
+    provider, [node] = start(site)
+    tokens = log_in_twice(provider, node, "root")
+    _, warnings = remove(node, "oidc:rot")
+    check("there is no entry" in warnings and "oidc:rot" in warnings, f"warnings about a typo: {warnings}")
+    output, warnings = remove(node, "ldap:root")
+    check_equal(output, "", "the output for the other kind of login")
+    check("the user's tokens stay valid" in warnings, f"warnings about the other kind of login: {warnings}")
+    check_equal([backup_status(node, x) for x in tokens], [200, 200], "backups after these removals")
+
+    name = caller(node, tokens[0])["user"]
+    site.command("users", "add", name)
+    check_equal(remove(node, name), (f"user removed: {name}\nlogins ended: {name}\n", ""), "the removal of an entry")
+    check_ended(node, tokens, "tokens after that")

@@ -143,7 +143,7 @@ def test_a_token_of_keycloak_for_another_application_is_no_login(run):
 
     trusting, _ = start_node(run, realm, "nacre.auth.oidc.audiences=nacre")
     check_equal(backup_refusal(trusting, of_wiki), None, "the wiki's token with a listed audience")
-    check(backup_refusal(trusting, own["id_token"]), "an ID token counts with a listed audience")
+    check_equal(backup_refusal(trusting, own["id_token"]), None, "an ID token with a listed audience")
 
 
 def test_a_name_at_keycloak_is_a_label_and_a_removal_ends_its_logins(run):
