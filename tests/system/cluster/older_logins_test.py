@@ -24,7 +24,7 @@ class Cluster:
 
     def __init__(self, run, settings):
         self.nodes = run.cluster()
-        self.settings = [AUTH_ON, SHARED_KEY, f"nacre.auth.admin-password={PASSWORD}", *settings]
+        self.settings = [AUTH_ON, f"nacre.auth.admin-password={PASSWORD}", *settings]
         for node in self.nodes:
             node.binary = str(run.options.previous)
         start_all(self.nodes, settings=self.settings)
@@ -57,6 +57,12 @@ def has_entry(node, name):
     return name in commands.run(node, "users")
 
 
+def add_bridge(run, node):
+    nacos = run.node("nacos")
+    nacos.start()
+    commands.run(node, "bridge", "add", f"http://{nacos.address}")
+
+
 def bridges(node):
     return node.get("/nacre/admin/bridges")["bridges"]
 
@@ -65,36 +71,79 @@ def test_removals_end_logins_only_after_the_last_upgrade(run):
     require(SLAPD, "openssl")
     authority = Authority(run.folder, "company")
     directory = LdapServer(run.folder / "ldap", *authority.issue("IP:127.0.0.1"))
-    cluster = Cluster(run, [*directory.settings(), f"nacre.auth.trust-file={authority.file}"])
+    cluster = Cluster(run, [SHARED_KEY, *directory.settings(), f"nacre.auth.trust-file={authority.file}"])
     first, *_ = nodes = cluster.nodes
-    nacos = run.node("nacos")
-    nacos.start()
-    commands.run(first, "bridge", "add", f"http://{nacos.address}")
+    add_bridge(run, first)
     cluster.allow("ldap:root")
     token = first.await_login("root", password_of("root"))  # an administrator by a group
 
     def check_removed():
-        cluster.await_all(lambda x: not has_entry(x, "ldap:root") and not bridges(x), "has both removals")
+        cluster.await_all(lambda x: not has_entry(x, "ldap:root") and bridges(x), "has only removed the user")
         tokens = token, token_of_nacos("nacos")
         check(all(is_accepted(x, y) for x in nodes for y in tokens), "a node has ended a login")
 
     cluster.restart(nodes[:2], run.nacre)
     output = cluster.remove("ldap:root")
     check("user removed: ldap:root" in output and WARNING in output and "logins ended" not in output, output)
-    commands.run(first, "bridge", "remove", "--yes")
+    status, output = first.attempt("bridge", "remove", "--yes", "--server", first.port)
+    check(status != 0 and "0.2.0 can't end the logins of Nacos" in output, f"{status} {output}")
+    commands.run(first, "bridge", "pause")  # as the refusal suggests
     check_removed()
     cluster.restart(nodes[:2], run.options.previous)
     check_removed()
 
     cluster.restart(nodes, run.nacre)
     check_removed()
-    check_equal(cluster.remove("ldap:root"), "logins ended: ldap:root\n", "the output after the last upgrade")
+    output = cluster.remove("ldap:root")
+    check("logins ended: ldap:root" in output and WARNING not in output, output)
     cluster.await_all(lambda x: not is_accepted(x, token), "refuses the token")
+    commands.run(first, "bridge", "remove", "--yes")
+    cluster.await_all(lambda x: not bridges(x), "has removed the bridge")
+    later = token_of_nacos("nacos")
+    check(not any(is_accepted(x, later) for x in nodes), "a node accepts a new login at Nacos")
+
+
+def test_a_bridge_is_removed_at_any_time_without_a_configured_key(run):
+    cluster = Cluster(run, [])
+    first, *_ = nodes = cluster.nodes
+    for upgraded in (nodes[:2], nodes):
+        add_bridge(run, first)
+        cluster.restart(upgraded, run.nacre)
+        commands.run(first, "bridge", "remove", "--yes")
+        cluster.await_all(lambda x: not bridges(x), "has removed the bridge")
+        cluster.restart(upgraded, run.options.previous)
+        cluster.await_all(lambda x: not bridges(x), "has no bridge after going back")
+
+
+def test_a_removal_for_the_other_kind_of_login_leaves_the_way_back_open(run):
+    cluster = Cluster(run, Provider().settings())
+    cluster.allow("ldap:root")
+    cluster.restart(cluster.nodes, run.nacre)
+    output = cluster.remove("ldap:root")
+    check("user removed: ldap:root" in output and WARNING in output and "logins ended" not in output, output)
+    cluster.restart(cluster.nodes, run.options.previous)
+    cluster.await_all(lambda x: not has_entry(x, "ldap:root"), "has the removal")
+
+
+def test_a_member_that_has_gone_back_counts_while_it_is_stopped(run):
+    cluster = Cluster(run, Provider().settings())
+    first, _, last = cluster.nodes
+    cluster.restart(cluster.nodes, run.nacre)
+    cluster.allow("oidc:root")
+    cluster.restart([last], run.options.previous)
+    cluster.allow("oidc:ann")
+    last.stop()
+    first.stop()
+    first.start(same_data=True, settings=cluster.settings)
+    output = cluster.remove("oidc:root")
+    check("user removed: oidc:root" in output and WARNING in output and "logins ended" not in output, output)
+    last.start(same_data=True, settings=cluster.settings)
+    cluster.await_all(lambda x: not has_entry(x, "oidc:root"), "has the removal")
 
 
 def test_a_linked_account_keeps_its_name_and_permissions(run):
     provider = Provider()
-    cluster = Cluster(run, provider.settings())
+    cluster = Cluster(run, [SHARED_KEY, *provider.settings()])
     cluster.nodes[0].publish("a", "text")
     for entry in ("oidc:ann", "oidc:ben"):
         cluster.allow(entry)
