@@ -144,3 +144,14 @@ test("company: an entry is created by the copied name, and its removal ends the 
   await erin.page.getByText("Your session has expired").waitFor();
   await erin.context.close();
 });
+
+test("company: the removal of an entry for the other kind of login claims no ended logins", async page => {
+  const name = "ldap:gina";
+  await allow(name);
+  await open(page, "users", "table");
+  await button(page.getByRole("row", { name }), "Delete…").click();
+  await button(page.getByRole("dialog"), "Delete").click();
+  await page
+    .getByText(`Deleted ${name}. Ending their logins needs this kind of company login`)
+    .waitFor();
+});
