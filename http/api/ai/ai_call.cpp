@@ -1,5 +1,6 @@
 #include "http/api/ai/ai_call.hpp"
 
+#include "http/server/filters.hpp"
 #include "http/server/observe_caller.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/text/copy_json.hpp"
@@ -76,6 +77,8 @@ reply ai_page_reply(
 
 reply ai_reply(const http_call& c, const std::variant<std::string, ai::error>& x) {
   auto* failed = std::get_if<ai::error>(&x);
+  if (failed && failed->status == 404)
+    require_current_data(c);
   return failed ? error_of(*failed) : c.value(std::get<std::string>(x));
 }
 
