@@ -106,7 +106,7 @@ std::string group_filter(const ldap_options& opts, std::string_view dn,
   return any + ')';
 }
 
-std::string namesake_filter(std::span<const std::string> names, const std::string& own_filter) {
+std::string namesake_filter(const ldap_options& opts, std::span<const std::string> names) {
   std::string any;
   for (auto& name : names) {
     any += "(cn=" + escaped_for_filter(name) + ')';
@@ -114,16 +114,17 @@ std::string namesake_filter(std::span<const std::string> names, const std::strin
     if (auto key = ldap_name_key(name); key != name)
       any += "(cn=" + escaped_for_filter(key) + ')';
   }
-  constexpr auto is_group = "(objectClass=group)(objectClass=groupOfNames)(objectClass=posixGroup)"
-                            "(objectClass=groupOfUniqueNames)(objectClass=groupOfMembers)"
-                            "(objectClass=groupOfURLs)(member=*)(uniqueMember=*)(memberUid=*)";
-  return "(&(|" + any + ")(|" + is_group
-         + (own_filter.starts_with('(') ? own_filter : '(' + own_filter + ')') + "))";
+  std::string is_group = "(objectClass=group)(objectClass=groupOfNames)(objectClass=posixGroup)"
+                         "(objectClass=groupOfUniqueNames)(objectClass=groupOfMembers)";
+  // So is whatever has an attribute in which the filter looks for members.
+  for (auto item : split(opts.group_filter, '('))
+    if (item.find('{') != item.npos)
+      is_group.append("(").append(item.substr(0, item.find_first_of(":=~<>"))).append("=*)");
+  return "(&(|" + any + ")(|" + is_group + "))";
 }
 
 bool is_class_of_people(std::string_view object_class) {
-  constexpr std::string_view all[] = {"person", "organizationalPerson", "inetOrgPerson", "account",
-                                      "posixAccount"};
+  constexpr std::string_view all[] = {"person", "account", "posixAccount"};
   return std::ranges::any_of(all, [&](auto x) { return equals_ignore_case(x, object_class); });
 }
 

@@ -35,8 +35,7 @@ std::string user_filter(const ldap_options& opts, std::string_view name);
 std::string group_filter(const ldap_options& opts, std::string_view dn,
                          const std::vector<std::string>& names);
 /// Finds the groups that have one of these names, even empty ones.
-/// @param own_filter the result of `group_filter`
-std::string namesake_filter(std::span<const std::string> names, const std::string& own_filter);
+std::string namesake_filter(const ldap_options& opts, std::span<const std::string> names);
 
 /// Whether entries with this `objectClass` describe people.
 bool is_class_of_people(std::string_view object_class);

@@ -190,3 +190,25 @@ def test_an_ambiguous_required_group_of_ldap_is_an_error(site):
     server.change(f"dn: cn=Staff,{BRANCH}\nchangetype: delete")
     check_equal(rights(node, "ALICE"), ["test"], "this member without the namesake")
     site.command("status")
+
+
+def test_namesakes_count_for_a_group_filter_with_another_attribute(site):
+    server = start_server(site)
+    roles = [f"dn: cn=keepers,{unit}\nchangetype: add\nobjectClass: organizationalRole\ncn: keepers\n"
+             f"roleOccupant: {dn_of(user)}" for unit, user in ((GROUPS, "root"), (BRANCH, "Bob"))]
+    options = "nacre.auth.ldap.group-filter=(|(member={dn})(roleOccupant={dn}))", "nacre.auth.ldap.admin-group=keepers"
+    server.change(roles[0])
+    node = start(site, server, *options)
+    check_equal(rights(node, "root"), ["backup"], "the occupant of the only role")
+    server.change(NEW_BRANCH, roles[1])
+    check_equal(rights(node, "Bob"), [], "the occupant of a namesake")
+
+
+def test_an_entry_of_a_subclass_of_person_is_no_group(site):
+    server = start_server(site, rules="access to * by self write by users read")
+    server.change(f"dn: {dn_of('eve')}\nchangetype: add\nobjectClass: pilotPerson\nuid: eve\ncn: x\nsn: x\n"
+                  f"userPassword: {password_of('eve')}")
+    server.change(f"dn: {dn_of('eve')}\nchangetype: modify\nadd: objectClass\nobjectClass: extensibleObject\n-\n"
+                  "add: cn\ncn: staff\n-\nadd: memberUid\nmemberUid: eve", user="eve")
+    node = start(site, server, EVERYWHERE)
+    check_equal([rights(node, x) for x in ("root", "eve")], [["backup"], 403], "rights")
