@@ -353,10 +353,8 @@ private:
     auto& state = node_.access.table.now().view.state();
     if (!opts.uses_oidc() || !opts.oidc.name_claims.empty())
       return;
-    auto unused = std::ranges::find_if(state.roles, [&](auto& x) {
-      return x.first.starts_with(oidc_prefix) && account_in(x.first).empty()
-             && !state.accounts.contains(x.first);
-    });
+    auto unused =
+      std::ranges::find_if(state.roles, [&](auto& x) { return is_bare_label(state, x.first); });
     if (unused != state.roles.end())
       warning("oidc-entry-unused", self_,
               "the entry " + unused->first + " applies to nobody, unless that is a user's sub",

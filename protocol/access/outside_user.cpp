@@ -47,6 +47,12 @@ std::string label_of(const outside_user& x) {
   return x.name.ends_with(suffix) ? x.name.substr(0, x.name.size() - suffix.size()) : x.name;
 }
 
+bool is_bare_label(const access_state& state, std::string_view name) {
+  auto link = state.accounts.find(name);
+  return name.starts_with(oidc_prefix) && account_in(name).empty()
+         && (link == state.accounts.end() || is_unlinked(link->second));
+}
+
 bool is_valid_outside_name(std::string_view name) {
   return !is_blank(name) && name.size() <= outside_name_bytes_max && is_valid_utf8(name)
          && std::none_of(name.begin(), name.end(),

@@ -59,6 +59,9 @@ std::string label_of(const outside_user& x);
 inline std::string unlinked(std::string_view account) { return '!' + std::string(account); }
 inline bool is_unlinked(std::string_view link) { return link.starts_with('!'); }
 
+/// Whether an OIDC name applies to nobody unless it is a `sub`, or `username-claim` is set.
+bool is_bare_label(const access_state& state, std::string_view name);
+
 /// Whether a user or a group can have this name, which has no prefix yet.
 bool is_valid_outside_name(std::string_view name);
 

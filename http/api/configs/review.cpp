@@ -68,8 +68,7 @@ std::string doubt_about(const node_context& node, const std::string& name) {
     return {};
   if (name.starts_with(group_prefix))
     return name + " has no effect: only single users can be exempt";
-  if (name.starts_with(oidc_prefix) && opts.oidc.name_claims.empty() && account_in(name).empty()
-      && !state.accounts.contains(name))
+  if (opts.oidc.name_claims.empty() && is_bare_label(state, name))
     return name + " has no effect unless it is a sub. Use the user's full name, with its #";
   if (has_outside_prefix(name))
     return {};
