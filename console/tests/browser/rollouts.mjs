@@ -98,18 +98,32 @@ test("rollout: the next step needs the listeners of all nodes", async page => {
   await ask("nacre/admin/rollouts/stop", rollout, { method: "POST", node: 0 });
 });
 
-test("rollout: the same content points to the stop, and another one ends it", async page => {
+test("rollout: a rollback to the published content ends it", async page => {
+  for (const x of [old, "pool: 5\n"]) await publish("back.yaml", x);
+  await start("back.yaml");
+  await openTab(page, "back.yaml", "history", "td >> text=To go back, stop the rollout");
+  const dialog = page.getByRole("dialog");
+  await button(page.getByRole("row", { name: "created" }), "Roll back…").click();
+  await dialog.getByText("This ends the rollout of back.yaml immediately.").waitFor();
+  await button(dialog, "Roll back").click();
+  await becomes(gray("back.yaml", staging.id), []);
+  assert.equal(await content("back.yaml", staging.id)(), old);
+});
+
+test("rollout: an edit of details points to the stop, and another content ends it", async page => {
   for (const x of [old, "pool: 5\n"]) await publish("replaced.yaml", x);
   await start("replaced.yaml");
   await openTab(page, "replaced.yaml", "history", "td >> text=To go back, stop the rollout");
   const dialog = page.getByRole("dialog");
-  await button(page.getByRole("row", { name: "created" }), "Roll back…").click();
-  await dialog.getByText("To go back, stop the rollout instead.").waitFor();
-  await button(dialog, "Cancel").click();
   await button(page, "Roll back…").click();
   await dialog.getByText("This ends the rollout of replaced.yaml immediately.").waitFor();
   await button(dialog, "Cancel").click();
   await openTab(page, "replaced.yaml", "content", ".cm-content");
+  await page.getByText("Description, tags and application").click();
+  await page.getByLabel("Description", { exact: true }).fill("the pool");
+  await button(page, "Publish…").click();
+  await dialog.getByText("To go back, stop the rollout instead.").waitFor();
+  await button(dialog, "Cancel").click();
   await append(page, "fixed: true");
   await button(page, "Publish…").click();
   await dialog.getByText("This ends the rollout of replaced.yaml immediately.").waitFor();

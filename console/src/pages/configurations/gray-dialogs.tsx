@@ -117,7 +117,7 @@ export function PromoteDialog(props: GrayProps) {
         nextTitle={t("Gray version")}
         isFirst
       />
-      <EndsRollout keys={[key]} isUnchanged={next.content === version?.content} />
+      <EndsRollout keys={[key]} staysOpen={!!needsReview && next.content === version?.content} />
       <p>
         {sentence(
           needsReview

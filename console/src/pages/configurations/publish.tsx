@@ -101,7 +101,7 @@ function Publish(props: DraftToPublish) {
           onChange={choose}
         />
       )}
-      {!isGray && !isInSteps && <EndsRollout keys={[key]} isUnchanged={isUnchanged} />}
+      {!isGray && !isInSteps && <EndsRollout keys={[key]} staysOpen={isUnchanged} />}
       {!isGray && keeping > 0 && (
         <p class="person">
           {sentence("{0} will stay on a gray version.", plural(keeping, "client"))}

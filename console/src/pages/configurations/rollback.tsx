@@ -8,6 +8,7 @@ import { openDialog, say } from "../../parts/dialog";
 import { namespaceName } from "../../parts/namespace";
 import { Waiting } from "../../parts/waiting";
 import { sentence, t } from "../../words/language";
+import { useNeedsReview } from "../review/model";
 import { toPublish } from "../review/proposals";
 import { AskOrSubmit } from "../review/submit";
 import { namingConflict, replacing, undoPublish } from "./changes";
@@ -44,6 +45,7 @@ function RollbackDialog({
     ? diff?.originalEncryptedDataKey
     : diff?.updatedEncryptedDataKey;
   const replaces = version?.md5 ?? "";
+  const needsReview = useNeedsReview([key]);
   // A way back shows the verdict, but neither waits for it nor is refused.
   const { notice } = useSyntax({ key, content, encryptedDataKey, type: version?.type ?? "" });
   const act = async () => {
@@ -72,7 +74,9 @@ function RollbackDialog({
       act={act}
     >
       {notice}
-      {diff && <EndsRollout keys={[key]} isUnchanged={content === version?.content} />}
+      {diff && (
+        <EndsRollout keys={[key]} staysOpen={!!needsReview && content === version?.content} />
+      )}
       {diff ? (
         <Comparison
           old={version?.content ?? ""}

@@ -11,7 +11,7 @@ export function OpenRollout({ configKey: key }: { configKey: ConfigKey }) {
   return (
     <p class="person">
       {phrase(
-        "A {0} of a new version started {1}. To go back, stop it: publishing the current version again doesn't end it.",
+        "A {0} of a new version started {1}. To go back, stop it.",
         <a href={toRollout(key)}>{t("rollout")}</a>,
         <When at={rollout.startedAt} />,
       )}
@@ -19,11 +19,14 @@ export function OpenRollout({ configKey: key }: { configKey: ConfigKey }) {
   );
 }
 
-/** For dialogs that replace or delete the formal version of these configurations. */
-export function EndsRollout({ keys, isUnchanged }: { keys: ConfigKey[]; isUnchanged?: boolean }) {
+/**
+ * For dialogs that replace or delete the formal version of these configurations.
+ * @param staysOpen the content stays the same, and this is a draft or an edit of details
+ */
+export function EndsRollout({ keys, staysOpen }: { keys: ConfigKey[]; staysOpen?: boolean }) {
   const open = useRollouts(keys);
   if (open.length === 0) return null;
-  if (!isUnchanged)
+  if (!staysOpen)
     return (
       <Notice
         kind="warns"

@@ -63,7 +63,7 @@ export function DraftChanges({ draft, isFirst }: { draft: ComparedDraft; isFirst
       {canApply && !draft.gray && (
         <EndsRollout
           keys={[keyOfDraft(draft)]}
-          isUnchanged={proposed?.content === current?.content}
+          staysOpen={proposed?.content === current?.content}
         />
       )}
       <Comparison

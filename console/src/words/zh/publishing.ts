@@ -65,8 +65,8 @@ export const publishing: Readonly<Record<string, string>> = {
   "This rollout has already ended, so nothing was changed.":
     "这次分批发布已经结束，因此未做任何修改。",
 
-  "A {0} of a new version started {1}. To go back, stop it: publishing the current version again doesn't end it.":
-    "新版本的{0}于 {1}开始。如需回退，请将其停止：重新发布当前版本不会结束它。",
+  "A {0} of a new version started {1}. To go back, stop it.":
+    "新版本的{0}于 {1}开始。如需回退，请将其停止。",
   "This ends the rollout of {0} immediately.": "此操作会立即结束 {0} 的分批发布。",
   "Its clients lose the version of the rollout.": "其客户端将不再使用分批发布的版本。",
   "To go back, stop the rollout instead.": "如需回退，请停止分批发布。",
