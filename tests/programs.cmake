@@ -151,6 +151,7 @@ add_program(refused clients.sdks.refused_test sdks TIMEOUT 1200)
 add_program(closing clients.sdks.closing_test sdks TIMEOUT 1800)
 add_program(ai clients.sdks.ai_test sdks TIMEOUT 900)
 add_program(rollouts system.publishing.applications_test sdks TIMEOUT 1800)
+add_program(lone_node clients.apps.lone_node_test sdks TIMEOUT 1800)
 add_program(deploy_spring clients.apps.deployment_test sdks TIMEOUT 2400 OPTIONS spring)
 add_program(deploy_dubbo clients.apps.deployment_test sdks TIMEOUT 1800 OPTIONS dubbo)
 add_program(java_configs clients.sdks.configs_test sdks TIMEOUT 900)
@@ -173,6 +174,7 @@ add_program(upgrade_values system.logins.missing_values_test upgrade TIMEOUT 360
 add_program(upgrade_unreached system.cluster.unreached_test upgrade TIMEOUT 3600)
 add_program(upgrade_logins system.cluster.older_logins_test upgrade TIMEOUT 3600)
 add_program(upgrade_login_options system.package.login_options_test upgrade TIMEOUT 3600)
+add_program(upgrade_rollouts system.publishing.older_member_test upgrade TIMEOUT 3600)
 add_program(go_back data.go_back upgrade TIMEOUT 3600)
 
 # --- peers ---
