@@ -135,11 +135,12 @@ TEST_CASE("a namesake doesn't take a name by returning first after a restart") {
   name_server node(with_discovery(), name_server::age::warming_up);
   for (auto name : {"shop", "Shop", "cart"})
     node.context->naming.directory.await(node.key(name));
+  node.advance(71s); // the instances send no heartbeats
   node.add("Shop", "10.0.0.2");
   node.add("cart", "10.0.0.3");
   CHECK(node.look_up("shop.nacos") == "SERVFAIL");
   CHECK(node.look_up("cart.nacos") == "10.0.0.3");
-  node.warm_up();
+  node.advance(5s);
   CHECK(node.look_up("shop.nacos") == "10.0.0.2");
 }
 

@@ -120,9 +120,10 @@ TEST_CASE("a name that two services share keeps its endpoints, cluster and entry
 TEST_CASE("a name that a missing service disputes is sent after the warm-up") {
   xds_fixture node(with_discovery(), xds_fixture::age::warming_up);
   node.context->naming.directory.await(node.key("Shop"));
+  node.advance(71s); // the instance sends no heartbeats
   node.add("shop", "10.0.0.1");
   node.request(eds, {"shop"});
-  CHECK(node.received(74s) == "");
+  CHECK(node.received(3s) == "");
   CHECK(node.received(2s) == "[shop 10.0.0.1]");
 }
 
