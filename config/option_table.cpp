@@ -817,7 +817,7 @@ std::vector<option_row> health_rows() {
          at(health, &health_options::allowed_networks), wanted, are_networks),
     boolean({.keys = {"nacre.health.resolve-names"},
              .help = "Probe instances that are registered with a host name. The name is resolved "
-                     "again while the instance is unhealthy."},
+                     "again when its checks fail."},
             at(health, &health_options::resolve_names)),
     number({.keys = {"nacre.health.probes-max"},
             .help = "Probes at the same time. Fewer if the process may not open enough files."},
