@@ -140,12 +140,40 @@ def test_a_node_whose_name_does_not_resolve_waits_until_it_is_stopped(node):
     check_equal(node.log_text().count("own-name-unresolved"), 1, "log lines")
 
 
-def test_members_without_a_secret_leave_a_node_standalone(node):
-    node.options = ["--members", f"127.0.0.1:{node.port},127.0.0.1:1"]
+def check_exits_for_members(node, reason, *settings):
+    node.launch(settings=settings)
+    wait_for(lambda: not node.runs() or "node-started" in node.log_text(), "the node exits or starts")
+    check_equal(node.process.poll(), 1, f"exit status with {settings}")
+    said = node.log_text().splitlines()[-1]
+    check(all(x in said for x in ("would run alone", reason, "--mode standalone")), said)
+    check(not node.data.exists(), f"the node has a data folder with {settings}")
+
+
+def test_a_node_exits_if_it_cannot_use_its_members(node):
+    members = f"nacos.member.list={node.address},127.0.0.1:1"
+    check_exits_for_members(node, "needs a secret", members)
+    node.environment = {"NACOS_AUTH_IDENTITY_KEY": "serverIdentity", "NACOS_AUTH_IDENTITY_VALUE": "security"}
+    check_exits_for_members(node, "at least 16 characters", members)
+    node.environment["NACOS_AUTH_IDENTITY_VALUE"] = "x" * 24
+    check_exits_for_members(node, "is invalid", "nacos.member.list=127.0.0.1:port")
+    check_exits_for_members(node, "--mode cluster", "address.server.domain=127.0.0.1")
+
+
+def test_a_node_that_is_set_to_standalone_ignores_its_members(node):
+    node.options = ["--mode", "standalone", "--members", f"{node.address},127.0.0.1:1"]
     node.start()
     check_equal(node.get("/nacre/admin/cluster")["mode"], "standalone", "the mode")
     wait_for(lambda: "members-ignored" in node.log_text(), "the log explains it")
-    check_equal(problems_of(node), [("members-ignored", "error")], "problems")
+    check_equal(problems_of(node), [("members-ignored", "warning")], "problems")
+
+
+def test_a_node_needs_no_secret_if_its_members_are_only_itself(node):
+    (node.folder / "conf").mkdir()
+    for members in (node.address, "#127.0.0.1:1", ""):
+        (node.folder / "conf/cluster.conf").write_text(f"{members}\n")
+        node.start()
+        check_equal(problems_of(node), [], f"problems with {members!r}")
+        node.stop()
 
 
 def problems_of(node):

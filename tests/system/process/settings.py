@@ -2,7 +2,8 @@
 
 import socket
 
-from tests.harness.checks import check, check_equal
+from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.nodes import CONFIGS
 from tests.system.process.lifecycle import start_and_fail
 
 AUTH = "nacos.core.auth.enabled=true"
@@ -56,11 +57,50 @@ def needs_login(node):
     return node.request("GET", "/nacos/v1/cs/configs", dataId="a", group="G")[0] == 403
 
 
+def import_of_a_dump(node):
+    """@returns the setting"""
+    dump = node.folder / "nacos.sql"
+    dump.write_text("INSERT INTO config_info (data_id, group_id, content) VALUES ('a', 'G', 'imported');")
+    return f"nacre.import.initial={dump}"
+
+
 def test_settings_of_a_scaffold_start_a_node(node):
     for text in (SCAFFOLD, "\ufeff" + SCAFFOLD.replace("\n", "\r\n")):
         use_file(node, text)
-        node.start()
+        node.start(settings=[import_of_a_dump(node)])
         check(not needs_login(node), "authentication is on")
+        node.stop()
+
+
+def test_settings_of_a_database_stop_a_new_node_until_it_has_a_dump(node):
+    # A service manager starts it again with the same folder.
+    for variables, settings in (
+        ({"SPRING_DATASOURCE_PLATFORM": "mysql"}, []),
+        ({}, ["spring.sql.init.platform=postgresql"]),
+        ({"MYSQL_SERVICE_DB_NAME": "nacos"}, []),
+    ):
+        node.environment = variables
+        node.launch(same_data=True, settings=settings)
+        wait_for(lambda: not node.runs() or "node-started" in node.log_text(), "the node exits or starts")
+        check_equal(node.process.poll(), 1, f"exit status with {variables} {settings}")
+        said = node.log_text().splitlines()[-1]
+        check("a database of Nacos" in said and "nacre.import.initial" in said, said)
+    for settings in ([import_of_a_dump(node)], []):
+        node.start(same_data=True, settings=settings)
+        check_equal(node.request("GET", CONFIGS, dataId="a", group="G"), (200, "imported"), f"a read with {settings}")
+        node.stop()
+
+
+def test_settings_of_the_embedded_database_start_a_new_node(node):
+    for variables in (
+        {"SPRING_DATASOURCE_PLATFORM": "derby"},
+        {"SPRING_DATASOURCE_PLATFORM": ""},
+        {"MYSQL_SERVICE_DB_NAME": "nacos", "EMBEDDED_STORAGE": "embedded"},
+        {"MYSQL_SERVICE_DB_NAME": "nacos", "MODE": "standalone"},
+    ):
+        node.environment = variables
+        node.start()
+        node.publish("a", "1")
         node.stop()
 
 
