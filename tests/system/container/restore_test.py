@@ -17,7 +17,7 @@ from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import TIMEOUT_S, Failed, Unavailable, check, check_equal, wait_for
 from tests.harness.guides import blocks_in
 from tests.harness.network import Network
-from tests.harness.program import main, require
+from tests.harness.program import main
 from tests.system.container.container import NACOS_ID, START, Container
 from tests.system.container.startup import OPTIONS, READINESS, STARTUP, has_several_users, request
 
@@ -93,8 +93,6 @@ class Docker(Engine):
                 self.stop(self.nodes)
             case ["start", "nacre"] | ["compose", "up", "-d"]:
                 self.start(self.nodes)
-            case ["compose", "up", "-d", name]:
-                self.start([named[name]])
             case ["exec", name, *command] | ["compose", "exec", name, *command]:
                 self.execute(named[name], command, self.variables)
             case ["cp", source, target]:
@@ -221,7 +219,6 @@ def test_a_statefulset(run, network):
 
 
 def test(run):
-    require("curl")
     network = Network(0)
     run_cases(cases_of(sys.modules[__name__], names=run.options.names), lambda case: case(run, network))
 
