@@ -3,7 +3,19 @@ and clusters whose nodes are stopped, paused or removed."""
 
 from tests.harness.cases import add_names, cases_of
 from tests.harness.program import main
-from tests.system.durability import contents, groups, history, members, pages, pauses, speed, verdicts, voters
+from tests.system.durability import (
+    alone,
+    contents,
+    groups,
+    history,
+    history_copies,
+    members,
+    pages,
+    pauses,
+    speed,
+    verdicts,
+    voters,
+)
 from tests.system.durability.site import run_on_sites
 
 AT_A_TIME = 4
@@ -16,7 +28,7 @@ def add_options(parser):
 
 
 def test(run):
-    modules = [contents, pages, voters, groups, members, pauses, history, verdicts]
+    modules = [contents, pages, voters, groups, members, pauses, history, history_copies, verdicts, alone]
     modules += [speed] if run.options.full else []
     run_on_sites(run, cases_of(*modules, names=run.options.names), 1 if run.options.full else AT_A_TIME)
 
