@@ -215,13 +215,14 @@ def test_a_node_without_data_does_not_deny_users(run):
 
 
 def test_the_status_names_the_only_node_without_an_administrator(run):
-    *others, odd = run.cluster()
+    *others, odd = nodes = run.cluster()
+    start_all(nodes, settings=WITH_ADMIN)
+    odd.stop()
     as_member, odd.options = odd.options, []
     odd.start()
     check_equal(odd.request("POST", "/nacos/v1/cs/configs", dataId="a", group="G", content="1")[0], 200, "a publish")
     odd.stop()
     asked = others[0]
-    start_all(others, settings=WITH_ADMIN)
     asked.token = asked.await_login("nacos", "admin password")
     odd.options = as_member
     odd.launch(True, [AUTH_ON])  # its data keeps it in a cluster of its own

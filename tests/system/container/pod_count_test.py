@@ -31,7 +31,15 @@ def start(pods, **variables):
         pod.write_names({x.name: x.host.address for x in pods})
         pod.start(["bash", START, *OPTIONS], {**VARIABLES, **variables})
     for pod in pods:
-        eventually(lambda: ask(pod, "GET", READINESS)[0] == 200, TIMEOUT_S, f"{pod.name} is ready")
+        await_ready(pod)
+
+
+def await_ready(pod):
+    eventually(lambda: ask(pod, "GET", READINESS)[0] == 200, TIMEOUT_S, f"{pod.name} is ready")
+
+
+def await_voters(pod, count):
+    eventually(lambda: f", {count} voter" in pod.execute(["nacre", "store", "check", "data"]), TIMEOUT_S, "votes")
 
 
 def ask(pod, method, path):
@@ -47,7 +55,7 @@ def used_pods(run, network, count):
     pods = new_pods(run, network, count)
     start(pods, NACOS_REPLICAS=str(count))
     publish(pods[0])
-    eventually(lambda: f", {count} voter" in pods[0].execute(["nacre", "store", "check", "data"]), TIMEOUT_S, "votes")
+    await_voters(pods[0], count)
     for pod in pods:
         pod.process.kill()
     for pod in pods:
@@ -71,6 +79,52 @@ def test_two_new_pods_are_a_cluster_of_two(run, network):
     start(pods)
     check_size(pods[0], 2)
     publish(pods[0])
+
+
+def start_in_order(pods):
+    """As a StatefulSet does by default: a pod starts, and gets its name, when the one before it is ready."""
+    names = {}
+    for number, pod in enumerate(pods):
+        names[pod.name] = pod.host.address
+        pod.write_names(names)
+        for earlier in pods[:number]:
+            (earlier.folder / "etc/hosts").write_text((pod.folder / "etc/hosts").read_text())
+        pod.start(["bash", START, *OPTIONS], VARIABLES)
+        await_ready(pod)
+
+
+def check_one_cluster(pods):
+    publish(pods[-1])
+    for pod in pods:
+        eventually(lambda: ask(pod, "GET", CONFIG) == (200, "1"), TIMEOUT_S, f"{pod.name} has the configuration")
+    await_voters(pods[0], len(pods))
+
+
+def pods_with_lists_of(run, network, sizes):
+    pods = new_pods(run, network, len(sizes))
+    start_in_order(pods)
+    for pod, size in zip(pods, sizes, strict=True):
+        check_size(pod, size)
+    return pods
+
+
+def test_two_pods_start_in_order_and_wait_for_a_third_until_the_first_counts_again(run, network):
+    first, _ = pods = pods_with_lists_of(run, network, [3, 2])
+    check_equal([ask(x, "GET", CONFIG)[0] for x in pods], [503, 503], "reads")
+    status = first.execute(["nacre", "status"])
+    check("waits for nacos-2." in status, status)
+    first.process.terminate()
+    first.process.wait(TIMEOUT_S)
+    first.start(["bash", START, *OPTIONS], VARIABLES)
+    check_one_cluster(pods)
+
+
+def test_three_pods_start_in_order(run, network):
+    check_one_cluster(pods_with_lists_of(run, network, [3, 2, 3]))
+
+
+def test_five_pods_start_in_order(run, network):
+    check_one_cluster(pods_with_lists_of(run, network, [3, 2, 3, 4, 5]))
 
 
 def test_one_of_three_pods_returns_first(run, network):

@@ -131,10 +131,13 @@ def test_standalone_node_moves_its_contents_to_a_new_cluster(site):
     a, b, c = site.node(), site.node(), site.node()
     a.start()
     stock = add_stock(a, count=LARGE_STOCK)
-    list_together(a, b, c)
-    start(b, c)
-    await_leader(b, c)
     a.stop()
+    list_together(a, b, c)
+    a.launch(same_data=False)
+    start(b, c)
+    await_leader(a, b, c)
+    a.stop()
+    a.starts -= 1  # its own data folder
     a.start()
     await_leader(a, b, c)
     for node in (b, c):

@@ -1,7 +1,7 @@
 """Empty nodes form no group that would answer "does not exist" for the data of another one."""
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, throughout, wait_for
-from tests.harness.nodes import list_together
+from tests.harness.nodes import list_together, start_all
 from tests.harness.processes import PROCESSES
 from tests.system.durability.site import (
     FOUNDING_S,
@@ -12,6 +12,8 @@ from tests.system.durability.site import (
     publish_everywhere,
     start,
 )
+
+DATABASE = ["spring.sql.init.platform=mysql"]
 
 
 def lose_two_disks(a, b, c):
@@ -58,6 +60,91 @@ def test_waiting_node_lets_an_ordered_start_go_on_and_founds_no_group_with_a_new
     check_that_they_wait_for(a, b, c)
 
 
+def await_new_group(*nodes):
+    await_leader(*nodes)
+    for node in nodes:
+        await_answer(lambda: node.read("app")[0], lambda x: x == 404, f"{node.name} is in a new group")
+
+
+def test_waiting_nodes_found_a_group_with_an_emptied_member(site):
+    a, b, c = stopped_nodes_that_have_seen_data(site)
+    start(b, c)
+    a.start(same_data=False)
+    await_new_group(a, b, c)
+
+
+def check_that_they_wait_for_the_silent(silent, *empty):
+    def check_refusals():
+        check_no_configurations(*empty)
+        check(all(x.is_ready() for x in empty), "a waiting node is not ready")
+
+    throughout(check_refusals, FOUNDING_S)
+    check_equal(empty[0].try_to_publish("early", "1")[0], 503, "status of a publish")
+    for node in empty:
+        problem = node.await_problem("configs-unavailable", containing=f"waits for {silent.address},")
+        check("remove them from the member lists" in problem["remedy"], problem["remedy"])
+
+
+def test_new_nodes_wait_for_a_standalone_node_that_they_list(site):
+    b, c, a = site.node(), site.node(), site.node()
+    a.start()
+    a.publish("app", "v1")
+    list_together(a, b, c)
+    start(b, c)
+    check_that_they_wait_for_the_silent(a, b, c)
+    a.stop()
+    a.start()
+    await_contents([a, b, c], {"app": "v1"})
+    publish_everywhere([b, c, a], "app", "v2")
+    a.await_healthy()
+
+
+def test_nodes_that_lost_their_disks_while_all_were_down_wait_for_the_third(site):
+    b, c, a = site.cluster()
+    start(a, b, c)
+    publish_everywhere([a, b, c], "app", "v1")
+    for node in (a, b, c):
+        node.kill()
+    start_all([b, c], same_data=False)
+    check_that_they_wait_for(a, b, c)
+
+
+def test_new_nodes_found_a_group_when_the_silent_member_leaves_their_lists(site):
+    a, b, absent = site.cluster_with_files()
+    start(a, b)
+    check_that_they_wait_for_the_silent(absent, a, b)
+    for node in (a, b):
+        node.write_member_file([a, b])
+    await_new_group(a, b)
+
+
+def test_new_nodes_with_database_settings_found_no_group_until_they_have_a_dump(site):
+    nodes = site.cluster()
+    for _ in range(2):  # the folders of the first start must not count as data
+        start(*nodes, settings=DATABASE)
+        throughout(lambda: check_no_configurations(*nodes), FOUNDING_S)
+        for node in nodes:
+            problem = node.await_problem("configs-unavailable", containing="a database of Nacos")
+            check("nacre.import.initial" in problem["remedy"], problem["remedy"])
+        for node in nodes:
+            node.stop()
+    dump = site.folder / "nacos.sql"
+    dump.write_text("INSERT INTO config_info (data_id, group_id, content) VALUES ('app', 'DEFAULT_GROUP', 'v1');")
+    start(*nodes, settings=[*DATABASE, f"nacre.import.initial={dump}"])
+    await_contents(nodes, {"app": "v1"})
+
+
+def test_new_node_with_database_settings_joins(site):
+    a, b, c = site.cluster()
+    start(a, b, c)
+    publish_everywhere([a, b, c], "app", "v1")
+    a.stop()
+    a.start(same_data=False, settings=DATABASE)
+    await_contents([a], {"app": "v1"})
+    await_leader(a, b, c)
+    a.await_healthy()
+
+
 def test_empty_node_that_has_run_alone_serves_no_configurations_as_a_member(site):
     a, b, c = site.node(), site.node(), site.node()
     a.start()
@@ -66,8 +153,8 @@ def test_empty_node_that_has_run_alone_serves_no_configurations_as_a_member(site
     list_together(a, b, c)
     a.start()
     throughout(lambda: check_no_configurations(a), FOUNDING_S)
-    b.start()
-    await_answer(lambda: a.read("app")[0], lambda x: x == 404, "two of three nodes found a group")
+    start(b, c)
+    await_new_group(a, b, c)
 
 
 def test_only_the_last_voter_of_a_pair_starts_without_a_list(site):

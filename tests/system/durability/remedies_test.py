@@ -139,32 +139,24 @@ def test_waiting_nodes_get_their_member_back(site):
     a, b, c = nodes = started(*site.cluster_with_files())
     with operator_of(site, nodes) as operator:
         lose_two_disks_and_the_last_node(a, b, c)
-        kill(b, c)  # they remember it without an orderly stop too
+        kill(b, c)
         start(b, c)
         operator.follow(b, "configs-unavailable", f"waits for {a.address}", them=[a])
         operator.follow(a, "store-problem", MAJORITY_LOST, way="Otherwise")
 
 
-def start_anew(site, way):
+def test_waiting_nodes_start_anew_without_the_member(site):
     """The only remedy that gives up the configurations, so "does not exist" is true after it."""
     a, b, c = nodes = started(*site.cluster_with_files())
     with operator_of(site, nodes) as operator:
         lose_two_disks_and_the_last_node(a, b, c)
         operator.applications.check_no_denial()
         operator.data.clear()
-        operator.follow(b, "configs-unavailable", f"waits for {a.address}", way=way, them=[a])
+        operator.follow(b, "configs-unavailable", f"waits for {a.address}", way="To form a new", them=[a])
         wait_for(lambda: b.read("old")[0] == 404, "there is a new cluster")
         # This also shows that the other cases would notice it.
         wait_for(lambda: operator.applications.denied_callers() >= {"the SDK's listener", "the SDK's query"},
                  "the SDK gives up its copy")
-
-
-def test_waiting_nodes_start_anew_with_an_emptied_member(site):
-    start_anew(site, "To start anew without their data")
-
-
-def test_waiting_nodes_start_anew_without_the_member(site):
-    start_anew(site, "remove them from the member lists")
 
 
 # --- nodes with other data ---

@@ -15,7 +15,7 @@ CONDITIONS = (
     "If their disks are lost",
     "If it will never return",
     "Otherwise",
-    "To start anew without their data",
+    "To form a new, empty cluster without them",
 )
 STEPS = {}
 
@@ -178,7 +178,6 @@ class Operator:
 
     # --- empty data folders ---
 
-    @step("start them with empty data folders")
     def start_them_empty(self):
         for node in self.them:
             node.launch(same_data=False)

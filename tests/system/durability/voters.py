@@ -49,8 +49,9 @@ def test_group_that_may_shrink_reports_it_and_grows_again(site):
 
 
 def test_two_of_three_nodes_of_a_new_cluster_can_publish(site):
-    a, b, _ = site.cluster()
-    start(a, b)
+    a, b, c = site.cluster()
+    start(a, b, c)
+    c.kill()
     a.publish("app", "1")
 
 

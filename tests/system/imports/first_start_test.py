@@ -110,8 +110,9 @@ def test_a_first_pod_is_ready_and_serves_no_configurations(run):
     nodes[0].start(settings=[setting])
     check_equal(content(nodes[0], "0.yml"), 503, "alone")
     # Only one of the founders has the files.
-    nodes[1].launch()
+    start_all(nodes[1:])
     wait_for(lambda: content(nodes[0], "zz.yml") == LONG, "the import")
+    nodes[2].stop()
     nodes[2].start(settings=[f"nacre.import.initial={write(run.new_folder('other'), {'other.yml': 'a'})}"])
     check_equal((count_of(nodes[2]), content(nodes[2], "other.yml")), (COUNT + 2, 404), "on the last node")
 
@@ -134,7 +135,8 @@ def test_a_first_pod_refuses_grpc_clients_until_it_has_its_users(run):
     nodes[0].start(settings=settings)
     check(not asyncio.run(is_accepted()), "a node without users accepts a client")
     asyncio.run(await_refused_setup())
-    nodes[1].launch(settings=settings)
+    for node in nodes[1:]:
+        node.launch(settings=settings)
     wait_for(lambda: asyncio.run(is_accepted()), "the node accepts a client")
     check(isinstance(token := nodes[0].log_in("febs", "s3cret"), str), f"the login of an imported user: {token}")
 
