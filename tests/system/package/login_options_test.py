@@ -146,11 +146,24 @@ def play(run, settings):
     run.close_logs([machine.node.log])
 
 
+def refuses_a_node_that_ignores_its_members(run):
+    machine = Machine(run, Settings([AUTH_OFF, "nacos.member.list=127.0.0.1:8848,127.0.0.1:8858"], []))
+    machine.node.binary = str(run.options.previous)
+    machine.node.start()
+    variables = {"PATH": f"{machine.script.parent}/usr/bin:/usr/bin:/bin", "SERVER_PORT": str(machine.node.port),
+                 "NACRE_DATA_DIR": str(machine.node.data)}
+    done = subprocess.run(["sh", machine.script, "upgrade"], capture_output=True, text=True, timeout=TIMEOUT_S,
+                          check=False, env=variables)
+    check(done.returncode == 1 and "members-ignored" in done.stderr, f"the end of {done}")
+    machine.node.kill()
+
+
 def test(run):
     Network(0)
     names = Names(run.folder)
     for name in (REMOTE, LIKE_LOCAL):
         names.give(name, ROUTER)
+    refuses_a_node_that_ignores_its_members(run)
     for name, settings in CASES.items():
         print(name)
         play(run, settings)
