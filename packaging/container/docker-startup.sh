@@ -70,7 +70,7 @@ may_list_members() {
 }
 
 # Without other members, a node runs alone, so that a single container needs no settings. Otherwise
-# the mode is set, so that a node without the cluster's secret stops instead of running alone.
+# the mode is set, because a pod's list may name only itself at first.
 choose_mode() {
   [[ -z ${MODE:-}${NACOS_STANDALONE:-}$(java_option nacos.standalone) ]] || return 0
   if [[ -n ${NACOS_SERVERS:-}${MEMBER_LIST:-}${POD_NAMESPACE:+${SERVICE_NAME:-}} ]] \
