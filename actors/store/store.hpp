@@ -294,7 +294,7 @@ private:
     config_gap part;
     /// The gap without that part.
     config_gap older;
-    /// A member that lacks history itself has answered.
+    /// During the copy, all members have lacked history.
     bool is_partial = false;
     steady_time asked = never;
     /// Requests without an answer. Each selects the next member.

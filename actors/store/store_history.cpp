@@ -41,6 +41,9 @@ void store_state::note_missing_history(const replicated_state& next) {
 }
 
 void store_state::ask_for_history(steady_time now) {
+  // Another member may give up first, and then looks complete.
+  if (!history.gap.empty() && members && members->listed().size() > 1)
+    history.is_partial = history.is_partial || members->all_lack_history(now);
   bool needs_contents = configs.is_loading || state.configs().last_number < history.gap.until;
   if (history.gap.empty() || needs_contents || history.is_writing || !disk.failure.empty()
       || now - history.asked < missing_contents::answer_patience)
@@ -61,9 +64,8 @@ void store_state::ask_for_history(steady_time now) {
 }
 
 void store_state::take_history(store_config_answer& x) {
-  if (history.part.empty() || history.is_writing || x.gap != history.part)
+  if (history.gap.empty() || history.part.empty() || history.is_writing || x.gap != history.part)
     return;
-  history.is_partial = history.is_partial || members->all_lack_history(context->clock.steady());
   history.part = x.rows.empty() ? config_gap{} : config_gap{x.rows.back().place, x.gap.until};
   auto left = history.part.empty()    ? history.older
               : history.older.empty() ? history.part
