@@ -211,7 +211,7 @@ std::optional<raft::membership> store_members::founding(raft::member_id own, ste
                                                         std::uint64_t seed) const {
   if (!holders_.empty() || any_has_leader(now))
     return std::nullopt; // a group exists already
-  if (!hears_all(now))
+  if (!hears_all(now) && holds(store_rule::found_only_with_all))
     return std::nullopt; // a silent member may have data
   std::map<std::string, raft::member_id> founders{{self_, own}};
   for (auto& [address, x] : stores_) {

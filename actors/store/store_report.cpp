@@ -70,7 +70,8 @@ std::string store_state::address_of(raft::member_id x) const {
 
 void store_state::note_participation(steady_time now) {
   caught_up = caught_up || (leader() != raft::nobody && has_caught_up_at(seen_index()));
-  if (members && caught_up && !context->store.was_current.exchange(true))
+  bool is_sure = caught_up || !holds(store_rule::doubt_without_leader);
+  if (members && is_sure && !context->store.was_current.exchange(true))
     self->send(context->configs.listeners.get(), became_current{});
   if (!members) {
     context->store.standing = store_standing::current;

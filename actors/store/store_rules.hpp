@@ -28,7 +28,11 @@ enum class store_rule : std::uint8_t {
   serve_after_catching_up,
   /// Serve no configurations without ever having had the whole state.
   refuse_when_incomplete,
-  /// Serve none while another node has a newer state, and this one can't follow.
+  /// Found a group only when all listed members have said that they are empty.
+  found_only_with_all,
+  /// Until the first leader, don't say that a configuration is missing or has changed.
+  doubt_without_leader,
+  /// Serve no configurations while another node has a newer state, and this one can't follow.
   refuse_when_behind,
   /// A drain counts only voters whose disks work.
   count_only_writing_voters,

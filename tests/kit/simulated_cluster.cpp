@@ -107,6 +107,10 @@ void simulated_cluster::crash(std::size_t i) {
   // The node can't send anything now, so its actors can stop in any order.
   caf::anon_send_exit(context->work.root.get(), caf::exit_reason::user_shutdown);
   settle();
+  // A store that waits for its disk must not outlive the process.
+  if (context->stopping.exchange(false))
+    caf::anon_send_exit(context->store.raft.get(), caf::exit_reason::user_shutdown);
+  settle();
 }
 
 void simulated_cluster::leave(std::size_t i) {

@@ -181,18 +181,18 @@ TEST_CASE("store of a cluster: nodes without data form one group, and remember i
     50);
 }
 
-TEST_CASE("store of a cluster: a majority starts without the others, which join later") {
+TEST_CASE("store of a cluster: a majority of empty nodes waits for the last one") {
   under_seeds(
     [](std::uint64_t seed) {
       store_cluster cluster(seed);
-      cluster.start(0);
-      cluster.run(3s);
-      CHECK(cluster.report_of(0).group == "0"); // one node alone can't start the group
-      cluster.start(2);
-      REQUIRE(cluster.run_until([&] { return cluster.leader().has_value(); }, 10s));
+      for (auto i : {(seed + 1) % 3, (seed + 2) % 3}) {
+        cluster.start(i);
+        CHECK_FALSE(cluster.run_until([&] { return cluster.leader().has_value(); }, 10s));
+        CHECK(cluster.report_of(i).group == "0");
+      }
+      cluster.start(seed % 3);
+      REQUIRE(cluster.run_until([&] { return cluster.is_one_group(); }, 10s));
       CHECK(cluster.takes_writes(0));
-      cluster.start(1);
-      CHECK(cluster.run_until([&] { return cluster.is_one_group(); }, 60s));
       CHECK(cluster.run_until([&] { return cluster.all_show("p", "10.9.9.1+"); }, 5s));
       CHECK(cluster.takes_writes(1));
     },
@@ -804,7 +804,8 @@ TEST_CASE("store of a cluster: nodes can start one by one, each when the previou
             CAPTURE(i);
             cluster.start(i);
             REQUIRE(cluster.run_until([&] { return cluster.is_reliable(i); }, 20s));
-            CHECK(cluster.view_of(i).votes_here == (i + 1 > size / 2));
+            auto needed = round == 1 ? size / 2 + 1 : size; // only round 1 starts with a group
+            CHECK(cluster.view_of(i).votes_here == (i + 1 >= needed));
           }
           CHECK(cluster.run_until([&] { return cluster.is_one_group(); }, 1s));
           CHECK(cluster.takes_writes(0));
@@ -1013,6 +1014,42 @@ TEST_CASE("store of a cluster: the node that stopped last starts alone with the 
       CHECK(cluster.shown(0, "p") == "10.9.9.1+");
     },
     100);
+}
+
+TEST_CASE("store of a cluster: a stop during a slow write keeps the commit index") {
+  store_cluster cluster(1);
+  cluster.start_all();
+  auto leader = *cluster.leader();
+  auto slow = (leader + 1) % 3;
+  {
+    hanging_disk hangs(cluster.sys, cluster.nodes[slow].context);
+    REQUIRE(cluster.takes_writes(leader));
+    cluster.run(500ms);
+    cluster.isolate(slow);
+    cluster.context(slow).stopping = true;
+    caf::anon_send_exit(cluster.context(slow).store.raft.get(), caf::exit_reason::user_shutdown);
+    cluster.run(500ms);
+  }
+  cluster.settle();
+  cluster.crash(slow);
+  cluster.start(slow);
+  REQUIRE(cluster.run_until([&] { return cluster.is_reliable(slow); }, 60s));
+  CHECK(cluster.shown(slow, "p") == "10.9.9.1+");
+}
+
+TEST_CASE("store of a cluster: a stop doesn't wait for a disk that hangs") {
+  store_cluster cluster(1);
+  cluster.start_all();
+  auto leader = *cluster.leader();
+  auto slow = (leader + 1) % 3;
+  hanging_disk hangs(cluster.sys, cluster.nodes[slow].context);
+  REQUIRE(cluster.takes_writes(leader));
+  bool has_ended = false;
+  auto store = cluster.context(slow).store.raft.get();
+  store->attach_functor([&] { has_ended = true; });
+  cluster.context(slow).stopping = true;
+  caf::anon_send_exit(store, caf::exit_reason::user_shutdown);
+  CHECK(cluster.run_until([&] { return has_ended; }, 4s));
 }
 
 TEST_CASE("store of a cluster: a rolling restart doesn't change the group") {

@@ -301,11 +301,11 @@ TEST_CASE("nodes that leave an empty group keep neither its readiness nor its co
 
 TEST_CASE("two of three nodes of a new cluster can publish, also after a restart") {
   stocked_cluster cluster;
+  cluster.start_all();
+  cluster.crash(2);
   for (int run = 0; run < 2; ++run) {
-    for (std::size_t i : {0, 1}) {
-      if (cluster.up(i))
-        cluster.crash(i);
-    }
+    cluster.crash(0);
+    cluster.crash(1);
     cluster.start(0);
     cluster.start(1);
     REQUIRE(cluster.run_until(

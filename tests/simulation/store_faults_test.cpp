@@ -66,6 +66,10 @@ public:
     judge_end();
     if (chance(30))
       restart_majority();
+    else if (chance(30))
+      start_alone();
+    else if (chance(30))
+      start_empty_majority();
     return found_;
   }
 
@@ -284,6 +288,10 @@ private:
         return;
     }
     end_process(i, chance(50));
+    begin_without_data(i);
+  }
+
+  void begin_without_data(std::size_t i) {
     note("replace disk ", i);
     lose_disk(i);
     watch_disk(i);
@@ -396,6 +404,9 @@ private:
     auto& node = *nodes[i].context;
     if (node.store.is_shown && !std::exchange(x.was_shown, true))
       x.has_all_before = now_ms() - x.started < shown_by_leader_ms ? x.started : x.replaced;
+    // From now on, it says that configurations don't exist, and notifies listeners.
+    if (!may_be_outdated(node) && std::exchange(x.has_all_before, x.started) != x.started)
+      x.served_version.reset();
     auto version = node.configs.table.version();
     if (!serves_configs(i) || std::exchange(x.served_version, version) == version)
       return;
@@ -530,6 +541,33 @@ private:
       fail("I11", "a majority can't write after an orderly stop");
   }
 
+  /// A node misses some writes, and then is the only one that starts again.
+  void start_alone() {
+    auto first = pick(nodes.size());
+    end_process(first, chance(50));
+    for (int seconds = 0; seconds < 6; ++seconds) {
+      write();
+      run(1s);
+    }
+    for (std::size_t i = 0; i < nodes.size(); ++i)
+      if (up(i))
+        end_process(i, chance(50));
+    begin_process(first);
+    if (!run_until([&] { return is_reliable(first) && serves_configs(first); }, 60s))
+      fail("start alone", "node " + std::to_string(first) + " serves nothing");
+  }
+
+  /// All disks but one are lost, and the node with that disk stays down.
+  void start_empty_majority() {
+    for (std::size_t i = 0; i < nodes.size(); ++i)
+      end_process(i, false);
+    auto silent = pick(nodes.size());
+    for (std::size_t i = 0; i < nodes.size(); ++i)
+      if (i != silent)
+        begin_without_data(i);
+    run(20s);
+  }
+
   std::vector<node_facts> facts_;
   std::list<change> changes_;
   std::map<std::size_t, std::string> contents_;
@@ -574,6 +612,8 @@ TEST_CASE("simulation: an invariant of the store fails if the code breaks a rule
     {keep_majority_of_list, "I11"},
     {serve_after_catching_up, "I12"},
     {refuse_when_incomplete, "I12"},
+    {found_only_with_all, "I12"},
+    {doubt_without_leader, "I12"},
     {refuse_when_behind, "current state"},
     {count_only_writing_voters, "I13"},
     {count_only_linked_voters, "I13"}};
