@@ -316,34 +316,34 @@ TEST_CASE_FIXTURE(lookup_test, "a member list that names other nodes means clust
   CHECK(mode_with("127.0.0.1", "") == node_mode::standalone);
   CHECK(mode_with("LOCALHOST:8848,localhost.:8848", "") == node_mode::standalone);
   CHECK(log.count("ignored") == 0);
-  CHECK(mode_with("", "10.0.0.1;10.0.0.2\n") == node_mode::standalone);
-  CHECK(log.count("error members-ignored: this node runs alone, because the file "
-                  + options.file.string()
-                  + " is invalid: not host[:port]: '10.0.0.1;10.0.0.2'. To change that, correct it")
-        == 1);
+  const auto invalid =
+    "the node doesn't start, because it would run alone: the file " + options.file.string()
+    + " is invalid: not host[:port]: '10.0.0.1;10.0.0.2'. To change that, correct it";
+  CHECK_THROWS_WITH_AS(mode_with("", "10.0.0.1;10.0.0.2\n"), doctest::Contains(invalid.c_str()),
+                       config_error);
 }
 
-TEST_CASE_FIXTURE(lookup_test, "a node that ignores its member list explains why") {
+TEST_CASE_FIXTURE(lookup_test, "a node ignores its member list only if its mode is set") {
   nacre::options values;
   values.cluster.members = "10.0.0.1:8848,10.0.0.2:8848";
-  choose_mode(values, false);
-  CHECK(values.mode == node_mode::standalone);
-  CHECK(log.count("error members-ignored: this node runs alone, although the list "
-                  "nacos.member.list names other nodes: a cluster needs a secret that all nodes "
-                  "share. To change that, set nacos.core.auth.server.identity.key")
-        == 1);
+  CHECK_THROWS_WITH_AS(
+    choose_mode(values, false),
+    doctest::Contains(
+      "it would run alone: the list nacos.member.list names other nodes, but a cluster needs a "
+      "secret that all nodes share. To change that, set nacos.core.auth.server.identity.key"),
+    config_error);
   values.cluster.lookup = "address-server";
-  choose_mode(values, false);
-  CHECK(log.count("error members-ignored: this node runs alone, and does not ask the address "
-                  "server jmenv.tbsite.net:8080")
-        == 1);
+  CHECK_THROWS_WITH_AS(choose_mode(values, false),
+                       doctest::Contains("it would run alone: its mode is not set, so it does not "
+                                         "ask the address server jmenv.tbsite.net:8080"),
+                       config_error);
   values.cluster.lookup = "";
   values.cluster.identity_key = "x-node";
   values.cluster.identity_value = "0123456789abcdef";
   choose_mode(values, true);
   CHECK(values.mode == node_mode::standalone);
-  CHECK(log.count("warning members-ignored: this node ignores the list nacos.member.list, because "
-                  "its mode is standalone")
+  CHECK(log.count("warning members-ignored: this node runs alone: its mode is standalone, so "
+                  "it ignores the list nacos.member.list")
         == 1);
 }
 
@@ -355,22 +355,22 @@ TEST_CASE_FIXTURE(lookup_test, "a running node notices that members were configu
   const auto ignored = [&](const std::string& text, bool mode_is_set = false) {
     write(text);
     const auto x = find_ignored_members(values, mode_is_set, hosts);
-    return !x ? "none" : (x->is_error ? "error: " : "warning: ") + x->what;
+    return !x ? "none" : (x->is_error ? "error: " : "warning: ") + x->what();
   };
-  const auto alone = "this node runs alone, ";
+  const auto alone = std::string("this node runs alone: ");
   const auto file = "the file " + options.file.string();
   CHECK(ignored("") == "none");
   CHECK(ignored("10.0.0.1\n") == "none");
-  const auto others = "error: " + std::string(alone) + "although " + file + " names other nodes";
+  const auto others = "error: " + alone + file + " names other nodes";
   CHECK(ignored("10.0.0.1\n10.0.0.2\n")
-        == others + ": a cluster needs a secret that all nodes share");
+        == others + ", but a cluster needs a secret that all nodes share");
   values.cluster.identity_key = "x-node";
   values.cluster.identity_value = "0123456789abcdef";
-  CHECK(ignored("10.0.0.1\n10.0.0.2\n") == others + ": they were added after its start");
+  CHECK(ignored("10.0.0.1\n10.0.0.2\n") == others + ", which were added after its start");
   CHECK(ignored("10.0.0.1\n10.0.0.2\n", true)
-        == "warning: this node ignores " + file + ", because its mode is standalone");
+        == "warning: " + alone + "its mode is standalone, so it ignores " + file);
   // The name of a service instead of the names of its nodes.
-  const auto only = alone + std::string("because ") + file + " has only the name ";
+  const auto only = alone + file + " has only the name ";
   CHECK(ignored("all\n") == "error: " + only + "all:8848, which belongs to several machines");
   CHECK(ignored("unknown\n") == "warning: " + only + "unknown:8848, which has no address");
   values.mode = node_mode::cluster;

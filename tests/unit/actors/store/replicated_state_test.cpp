@@ -322,6 +322,29 @@ TEST_CASE("a snapshot keeps the format of 0.2.0 until an entry has needed the ne
   CHECK(loaded.save() == saved);
 }
 
+TEST_CASE("an unchanged formal content ends the rollout only with rules 3") {
+  const config_key key{"public", "G", "app"};
+  for (std::uint8_t rules : {2, 3}) {
+    CAPTURE(int{rules});
+    asked_state s;
+    s.rules = rules;
+    auto is_open_after = [&](std::string content, std::string_view gray) {
+      configs::publish x;
+      x.key = key;
+      x.content = std::move(content);
+      x.gray = gray;
+      REQUIRE(s.ask(change_config{std::move(x)}).done.ok());
+      return s.state.configs().find(key)->gray(rollout_name) != nullptr;
+    };
+    CHECK_FALSE(is_open_after("old", ""));
+    CHECK(is_open_after("new", rollout_name));
+    CHECK(is_open_after("old", "tag_blue"));
+    CHECK(is_open_after("old", "") == (rules == 2));
+    CHECK(s.state.configs().find(key)->formal.number == 1);
+    CHECK_FALSE(is_open_after("fix", ""));
+  }
+}
+
 TEST_CASE("fields of an override that are set at the same time are all kept") {
   asked_state s;
   auto change = [&](how kind, instance_override content) {

@@ -433,6 +433,41 @@ TEST_CASE("a failed restore leaves no store behind") {
   CHECK_FALSE(fs::exists(path("other")));
 }
 
+TEST_CASE("a restore fails the scheduled drafts whose time has passed, and no others") {
+  using stage = config_draft::stage;
+  std::vector<replicated::command> commands;
+  replicated_state state;
+  auto review = [&](reviews::change x) {
+    commands.emplace_back(replicated::change_review{std::move(x)});
+    auto number = commands.size();
+    REQUIRE(state.apply({1, number, 0, "10.9.9.9", 5000, commands.back()}, number).done.ok());
+  };
+  review(reviews::put_policy{"prod", {}});
+  for (std::int64_t publish_ms : {6'000, 7'000, 7'001, 0}) {
+    configs::publish x;
+    x.key = {"prod", "G", "at-" + std::to_string(publish_ms)};
+    x.content = "rejected after the backup";
+    review(reviews::submit{x, "ann", "why", 0, {10, 1'000}});
+    if (auto id = state.reviews().last_id; publish_ms != 0)
+      review(reviews::approve{id, "bob", state.reviews().drafts.at(id)->digest, publish_ms});
+  }
+  temporary_folder folder, target;
+  {
+    sqlite_disk disk(folder.name);
+    disk.load();
+    found_with(disk, commands);
+  }
+  back_up_store(folder.name, target.path / "copy");
+  restore_store(target.path / "copy", target.path / "data", {11, 12}, false, if_incomplete::refuse,
+                wall_time(milliseconds(7'000)));
+  auto restored = replicated_state::load(sqlite_disk(target.name + "/data").load()->state);
+  std::vector<stage> stages;
+  for (std::uint64_t id = 1; id <= 4; ++id)
+    stages.push_back(restored.reviews().drafts.at(id)->at);
+  CHECK((stages == std::vector{stage::failed, stage::failed, stage::scheduled, stage::pending}));
+  CHECK(restored.configs().entries.empty());
+}
+
 TEST_CASE("files that root restores belong to the owner of the folder") {
   if (geteuid() != 0)
     return test::not_judged("the owner of restored files: needs root");

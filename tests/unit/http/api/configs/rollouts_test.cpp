@@ -166,15 +166,16 @@ TEST_CASE("the steps of a rollout that has ended change nothing, also in the nex
   CHECK(node.entry()->gray(rollout_name));
 }
 
-TEST_CASE("only a change of the formal content ends a rollout, and its caller is warned") {
+TEST_CASE("an edit of details leaves a rollout open, a new content ends it, and both warn") {
   rollout_node node;
   node.start();
   node.step("widen", "&addresses=*");
   auto headers = [&](const std::string& target) {
     return node.ask_as("bob", post, target).more_headers;
   };
-  CHECK(has(headers(configs_v1 + app + "&content=old"), "To go back, stop it"));
-  CHECK(has(headers("/nacre/admin/configs/restore" + app + "&nid=1"), "To go back, stop it"));
+  for (auto edit : {"&desc=after", "&appName=cart", "&type=yaml"})
+    CHECK(has(headers(configs_v1 + app + "&content=old" + edit), "To go back, stop it"));
+  CHECK(node.entry()->formal.detail("desc") == "after");
   for (std::string call : {"restore", "rollback"})
     CHECK(node.ask_as("bob", post, "/nacre/admin/configs/" + call + app + "&nid=" + node.id).status
           == 400);
@@ -183,6 +184,23 @@ TEST_CASE("only a change of the formal content ends a rollout, and its caller is
   CHECK(node.sees("10.0.0.1", "fix"));
   CHECK(node.history().at(1) == "D|(rollout)|replaced|replaced");
   CHECK(node.step("finish") == 409);
+}
+
+TEST_CASE("publishing or restoring the formal content ends the rollout") {
+  auto again = configs_v1 + app + "&content=old";
+  for (auto& target : {again, again + "&type=text", again + "&desc=before&appName=shop",
+                       "/nacre/admin/configs/restore" + app + "&nid=1"}) {
+    CAPTURE(target);
+    rollout_node node;
+    node.start();
+    node.step("widen", "&addresses=*");
+    REQUIRE(node.sees("10.0.0.1", "new"));
+    CHECK(has(node.ask_as("bob", post, target).more_headers, "has ended rollout " + node.id));
+    CHECK(node.sees("10.0.0.1", "old"));
+    CHECK(node.entry()->formal.number == 1);
+    CHECK(node.history().front() == "D|(rollout)|replaced|replaced");
+    CHECK(node.step("finish") == 409);
+  }
 }
 
 TEST_CASE("deleting a configuration stops its rollout") {
