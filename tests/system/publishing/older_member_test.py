@@ -59,8 +59,8 @@ def test(run):
     for node in (first, last):
         warning = publish_old(node)
         check("stays open" in warning and "nacre rollouts stop" in warning, f"the warning: {warning}")
-    _, output = first.attempt("configs", "restore", DATA_ID, created, "-n", NAMESPACE, "--server", first.port)
-    check("stays open" in output, f"the output of a restore: {output}")
+    refusal = commands.run(first, "configs", "restore", DATA_ID, created, "-n", NAMESPACE, status=1)
+    check("stays open" in refusal and "nacre rollouts stop" in refusal, f"the refusal of a restore: {refusal}")
     check_everywhere(nodes, NEW, "beside the previous release")
     commands.run(first, "rollouts", "stop", DATA_ID, "-n", NAMESPACE)
     check_everywhere(nodes, OLD, "after a stop")
