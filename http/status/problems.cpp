@@ -370,12 +370,13 @@ private:
             "it can't use the " + provider + ", so only local users can log in: " + why,
             "check the " + provider + ", the network and the options for it");
     for (auto& name : node_.access.ambiguous_groups.get())
-      if (node_.access.table.names_ldap_group(name))
-        all_.push_back({"ldap-group-ambiguous",
-                        lists_group({node_.options.access.ldap.required_group}, name, true), self_,
+      if (node_.access.table.names_ldap_group(name)) {
+        bool is_required = lists_group({node_.options.access.ldap.required_group}, name, true);
+        all_.push_back({"ldap-group-ambiguous", is_required, self_,
                         "several LDAP groups have the name " + with_visible_characters(name)
                           + ", so it grants nothing",
                         "name the group by its DN, or narrow nacre.auth.ldap.group-base-dn"});
+      }
   }
 
   void check_blocked_probes() {
