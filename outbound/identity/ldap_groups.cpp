@@ -47,7 +47,7 @@ void find_namesakes(ldap_connection& server, const ldap_options& opts,
   for (auto& x : found.entries)
     for (auto& name : short_names_of(x))
       all[ldap_name_key(name)].insert(x.dn);
-  if (found.has_more)
+  if (found.has_more) // no user is a member of this placeholder
     all[ldap_name_key(names.front())].insert("and others");
 }
 

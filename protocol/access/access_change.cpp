@@ -170,7 +170,7 @@ std::optional<std::string> check_name(std::string_view name) {
 void end_logins(access_state& state, const std::string& name, std::int64_t at_ms) {
   auto& all = state.tokens_from_s;
   auto end = [&](const std::string& key) {
-    // Not after a token's lifetime, which is an option of each node, and of the provider.
+    // The oldest record makes room. A lifetime can't be used, because nodes and providers differ.
     if (all.size() >= links_max && !all.contains(key))
       all.erase(std::ranges::min_element(all, {}, [](auto& x) { return x.second; }));
     all[key] = std::max(next_second(at_ms), all[key] + 1);
