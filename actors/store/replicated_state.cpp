@@ -584,8 +584,7 @@ replicated_state replicated_state::load(std::string_view bytes) {
   replicated_state x;
   wire::frame_reader in(bytes);
   auto written_as = in.take_version_up_to(snapshot_format::newest);
-  if (written_as > snapshot_format::baseline)
-    x.used_level_ = node_level;
+  x.used_level_ = written_as > snapshot_format::baseline ? node_level : baseline_level;
   auto each = [&](auto f) {
     std::uint32_t count = 0;
     for (in(count); count > 0; --count)
