@@ -80,8 +80,8 @@ void store_state::on(const store_loaded& msg) {
   disk_works();
   if (std::exchange(founding, {}))
     left_group = 0;
-  if (!msg.contents) {
-    identity = {random_id(), 0};
+  if (!msg.contents || msg.contents->identity.group == 0) {
+    identity = {msg.contents ? msg.contents->identity.self : random_id(), 0};
     if (!context->cluster)
       found(random_id(), {{identity.self}, {}});
     return;

@@ -141,7 +141,7 @@ private:
   void found(std::uint64_t group, raft::membership group_members);
   /// Whether this node has no data, and waits for a member whose data is not that of `group`.
   bool awaits_other_than(std::uint64_t group) const;
-  /// Leaves a group that has no data.
+  /// Leaves a group that has no data. The disk then names the group 0, which stands for none.
   void leave_group(std::string_view why);
   void begin_a_group();
   void join_other_group();

@@ -161,6 +161,7 @@ void store_state::leave_group(std::string_view why) {
   joined_at = 0;
   lag = {};
   complete(std::exchange(transfer, nullptr));
+  found(0, {}); // otherwise, a restart would bring the group back
   join_anew();
 }
 

@@ -21,7 +21,7 @@ public:
   std::optional<stored_contents> load() override {
     if (!is_full)
       check();
-    if (contents_.identity.group == 0)
+    if (contents_.identity.self == raft::nobody)
       return std::nullopt;
     contents_.lacks = archive_ ? archive_->archive.gap() : config_gap();
     return contents_;

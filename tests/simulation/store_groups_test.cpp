@@ -258,9 +258,7 @@ TEST_CASE("an empty group gives way to a member with data, also if that has no l
   CHECK(write.code() == ec::unavailable);
 }
 
-// A known fault: the disks keep the group until the nodes join another one.
-TEST_CASE("an empty group that has given way doesn't return with a restart"
-          * doctest::should_fail()) {
+TEST_CASE("an empty group that has given way doesn't return with a restart") {
   group_cluster cluster;
   cluster.let_empty_group_meet_data();
   cluster.restart(1);
