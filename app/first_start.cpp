@@ -63,7 +63,7 @@ first_start::first_start(node_context_ptr node, bool is_new, const std::string& 
   auto& opts = node_->options;
   node_->has_nacos_folder = is_nacos_folder(opts.data_dir);
   bool has_sources = !read_import_paths(opts.initial_import).empty() || node_->has_nacos_folder;
-  // Applications would be told that their configurations don't exist.
+  // An empty group would answer "does not exist" for the configurations in the database.
   node_->store.only_joins = is_new && !has_sources && opts.names_database;
   if (node_->store.only_joins && !node_->cluster)
     throw config_error("the settings name a database of Nacos, which nacre doesn't read, and this "

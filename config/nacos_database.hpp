@@ -15,7 +15,6 @@ std::string database_warning(const placeholder_lookup& settings, bool is_standal
 /// For a new node that has nothing to import.
 inline constexpr std::string_view remedy_for_database =
   "name a dump of that database in nacre.import.initial. To start empty, remove the settings of "
-  "the "
-  "database, such as spring.sql.init.platform or SPRING_DATASOURCE_PLATFORM";
+  "the database, such as spring.sql.init.platform or SPRING_DATASOURCE_PLATFORM";
 
 } // namespace nacre

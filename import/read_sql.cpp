@@ -113,7 +113,7 @@ bool is_complete_dump(sql_database& tables) {
 
 /// Merging would bring back what was removed between the two, and nothing says which is newer.
 void refuse_second_dump(const std::string& database, sql_neighbours& folder) {
-  // PostgreSQL's default schema doesn't tell databases apart.
+  // Every PostgreSQL database has the schema `public`, so that name identifies none.
   auto is_unnamed = [](const std::string& x) { return x.empty() || x == "public"; };
   for (auto& [other, file] : folder.dumps)
     if (other == database || is_unnamed(other) || is_unnamed(database))

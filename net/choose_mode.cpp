@@ -75,7 +75,7 @@ std::optional<ignored_members> choose_mode(options& opts, bool mode_is_set) {
     validate(opts);
     return std::nullopt;
   }
-  // Applications would be told that the configurations of the other nodes don't exist.
+  // Alone, the node would answer "does not exist" for the configurations of the other nodes.
   if (ignored && ignored->is_error)
     throw config_error("the node doesn't start, because it would run alone: " + ignored->why
                        + ". To change that, " + ignored->remedy);

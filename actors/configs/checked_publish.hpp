@@ -35,7 +35,7 @@ struct rollout_effect {
   bool stays_open = false;
 };
 
-/// What a caller's publish does to the open rollout.
+/// Decides whether a caller's publish ends the open rollout.
 /// @param entry may be null
 /// @param is_way_back whether the formal content, published again, is meant to replace the rollout
 rollout_effect effect_on_rollout(const node_context& node, const configs::publish& x,

@@ -56,7 +56,7 @@ struct poll_configs {
 /// Ends all long polls as if their time had passed. Clients then poll again, maybe another node.
 struct release_polls {};
 
-/// `may_be_outdated` has ended, so listeners can be told what differs.
+/// The node has caught up for the first time, so it can notify listeners of differences.
 struct became_current {};
 
 /// Queries return a new version.

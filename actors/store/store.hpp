@@ -290,7 +290,7 @@ private:
   struct {
     /// Changes whose rows are not on the disk. Another node must send them.
     config_gap gap;
-    /// What is left of the newest part of the gap, which is copied first. Empty between two parts.
+    /// The remaining rows of the part that is being copied. Empty between two parts.
     config_gap part;
     /// The gap without that part.
     config_gap older;

@@ -13,7 +13,7 @@
 
 namespace nacre {
 
-/// What a name stands for.
+/// The result of looking up a host name.
 struct name_match {
   /// Null if no service has the name.
   service_ref service;

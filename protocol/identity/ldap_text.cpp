@@ -110,13 +110,13 @@ std::string namesake_filter(const ldap_options& opts, std::span<const std::strin
   std::string any;
   for (auto& name : names) {
     any += "(cn=" + escaped_for_filter(name) + ')';
-    // The server may tell letters apart that `ldap_name_key` takes for the same.
+    // `ldap_name_key` may treat two letters as equal that the server distinguishes.
     if (auto key = ldap_name_key(name); key != name)
       any += "(cn=" + escaped_for_filter(key) + ')';
   }
   std::string is_group = "(objectClass=group)(objectClass=groupOfNames)(objectClass=posixGroup)"
                          "(objectClass=groupOfUniqueNames)(objectClass=groupOfMembers)";
-  // So is whatever has an attribute in which the filter looks for members.
+  // An entry also counts as a group if it has one of the filter's member attributes.
   for (auto item : split(opts.group_filter, '('))
     if (item.find('{') != item.npos)
       is_group.append("(").append(item.substr(0, item.find_first_of(":=~<>"))).append("=*)");

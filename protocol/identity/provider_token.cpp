@@ -77,8 +77,8 @@ bool is_marked_as(const json_value& claims, std::initializer_list<std::string_vi
   return false;
 }
 
-/// An ID token only tells a client who has logged in (RFC 9068 §4). Some providers copy its nonce
-/// into the access token.
+/// An ID token identifies a user, but grants no access (RFC 9068 §4). The type is checked first,
+/// because some providers also put the nonce into the access token.
 bool is_id_token(const json_value& header, const json_value& claims) {
   auto type = header["typ"].string().value_or("");
   if (find_ignore_case(type, "at+jwt") != type.npos || is_marked_as(claims, {"bearer", "access"}))
