@@ -35,6 +35,7 @@ schemas:
       instance: {type: string, description: "As `ip:port:cluster`."}
       ephemeral: {type: boolean}
       client: {type: string}
+      version: {type: string, description: Only of a persistent instance. A change sends it as `ifVersion`.}
       node: {type: string, description: The node that decides whether the client is alive. Empty without a cluster.}
       state: {type: string, description: "`available`, `unweighted`, `unhealthy` or `offline`."}
       why: {type: string}
@@ -51,6 +52,7 @@ schemas:
           setAt: {type: integer, format: int64}
           reason: {type: string}
           until: {type: integer, format: int64, nullable: true}
+          parts: {type: array, items: {$ref: OverridePart}}
       consumers: {$ref: InstanceValues}
       dns: {$ref: InstanceDiscovery}
       xds: {$ref: InstanceDiscovery}

@@ -5,16 +5,22 @@ parameters:
   service.changed: {type: string, description: "The service, as `name` or `group@@name`. Needed without `everywhere`."}
   instance: {type: string, example: "10.0.0.1:8080", description: "`ip:port`, or an address for all of its ports."}
   cluster: {type: string, description: Only instances of this cluster.}
-  weight: {type: number, description: "The new weight, from 0 to 10000."}
-  metadata: {type: string, description: "The metadata to set, as a JSON object of strings."}
-  reason: {type: string, description: "A note for other operators, of at most 256 bytes."}
-  for: {type: string, description: "Ends the override after this time, such as `15m` or `7d`. At most `366d`."}
+  weight: {type: number, description: "The new weight, from 0 to 10000. The registered one removes this part."}
+  metadata: {type: string, description: "Replaces the metadata part, as a JSON object of strings. `{}` removes it."}
+  reason: {type: string, description: "A note of at most 256 bytes. Each reason has its own offline entry."}
+  reason.entry: {type: string, description: "With `part=offline`: the reason of the entry."}
+  part: {type: string, enum: [offline, online, weight, metadata], description: Removes only this part.}
+  release:
+    type: boolean
+    default: false
+    description: "With `enabled=false` and an end: the whole override ends with this entry."
+  for: {type: string, description: "Ends the changed parts after this time, such as `15m` or `7d`. At most `366d`."}
   until: {type: integer, format: int64, description: "Instead of `for`: the end, in milliseconds since 1970."}
   groupName.scope:
     type: string
     description: The group. Omitting it means `DEFAULT_GROUP` with `service`, and all groups with `everywhere`.
   everywhere: {type: boolean, default: false, description: Changes all services that have the instance.}
-  enabled: {type: boolean, description: "False takes the instance offline, and true brings it back."}
+  enabled: {type: boolean, description: "False sets the offline entry of this reason, and true ends all entries."}
   preview: {type: boolean, default: false, description: Only reports what would change.}
 
 schemas:
@@ -26,7 +32,9 @@ schemas:
       nodes: {$ref: NodeAnswers}
   ListedOverride:
     type: object
-    description: Times are in milliseconds since 1970.
+    description: >-
+      Times are in milliseconds since 1970. The other fields summarize `parts`. Reason and end are those of the offline
+      entry that lasts longest, or else of the newest part.
     properties:
       namespaceId: {type: string}
       service: {type: string, description: As `group@@name`.}
@@ -43,6 +51,23 @@ schemas:
         format: int64
         nullable: true
         description: When it expires because its instance is missing. Null if the instance may exist.
+      parts: {type: array, items: {$ref: OverridePart}}
+  OverridePart:
+    type: object
+    description: Times are in milliseconds since 1970.
+    required: [part, reason, until, setBy, setAt, version]
+    properties:
+      part:
+        type: string
+        description: "`offline`, `weight`, `metadata`, or `online`, which overrules a client that has disabled itself."
+      weight: {type: number}
+      metadata: {$ref: NamingMetadata}
+      reason: {type: string}
+      until: {type: integer, format: int64, nullable: true, description: Null if it has no end.}
+      setBy: {type: string}
+      setAt: {type: integer, format: int64}
+      release: {type: boolean, description: The whole override ends with this part.}
+      version: {type: string, description: For `ifVersion`.}
   OverrideReport:
     type: object
     required: [preview, until, services]
@@ -70,25 +95,28 @@ schemas:
       subscribers: {type: integer, description: Only those of this node.}
       keepsOverride: {type: boolean, description: False if the call only removes overrides.}
       staysOffline: {type: boolean, description: An earlier override keeps an instance offline.}
-      removedEnd: {type: integer, format: int64, description: The end of an earlier override that no longer applies.}
+      removedEnd: {type: integer, format: int64, description: The end of a replaced part that no longer applies.}
       setAt: {type: integer, format: int64, description: "Only in a preview: when these overrides were last set, or 0."}
       undo:
         type: array
-        description: Missing in a preview, after a removal, and after a change of metadata.
+        description: One step for each changed part. Missing in a preview.
         items: {$ref: OverrideUndo}
   OverrideUndo:
     type: object
-    description: >-
-      The parameters that restore the previous state. It has only `instance` and `cluster` if there was no override.
+    description: The parameters that restore one part. It has the part's earlier values if the part existed.
     properties:
       namespaceId: {type: string, description: Only in a request.}
       service: {type: string, description: "Only in a request, as `group@@name`."}
       instance: {type: string}
       cluster: {type: string}
+      part: {type: string}
       enabled: {type: boolean}
       weight: {type: number}
+      metadata: {type: string, description: A JSON object of strings.}
       reason: {type: string}
       until: {type: integer, format: int64}
+      release: {type: boolean}
+      ifVersion: {type: string, description: "The version of the part after the change, or `none`."}
 
 operations:
   - routes:
@@ -97,17 +125,18 @@ operations:
     returns: {$ref: OverrideList}
   - routes:
       PUT /nacre/admin/overrides: setOverrides
-    description: Needs at least one of `enabled`, `weight` and `metadata`.
-    parameters: [target, enabled, weight, metadata, reason, for, preview, groupName.scope, until]
+    description: Needs at least one of `enabled`, `weight` and `metadata`. Each changes only its own part.
+    parameters: [target, enabled, weight, metadata, reason, for, preview, groupName.scope, until, release, ifVersion]
     returns: {$ref: OverrideReport}
   - routes:
       DELETE /nacre/admin/overrides: removeOverrides
-    parameters: [target, preview, groupName.scope]
+    parameters: [target, preview, groupName.scope, part, reason.entry, ifVersion]
     returns: {$ref: OverrideReport}
   - routes:
       POST /nacre/admin/overrides/undo: undoOverrides
     description: >-
       The parameters are those of the change. The body has the entries of its `undo` lists, each with its service.
+      If one of their parts has changed since, the status is 409, and nothing changes.
     parameters: [service.changed, everywhere, namespaceId.scope, preview, groupName.scope]
     body:
       application/json:
