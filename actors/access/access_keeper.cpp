@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "actors/access/user_with_role.hpp"
 #include "protocol/access/password.hpp"
 #include "protocol/access/token.hpp"
 #include "protocol/phrases.hpp"
@@ -173,8 +174,11 @@ void access_keeper_state::change_next_password() {
   if (x.what == set_password::kind::change)
     what = access::change_password{std::move(x.user), std::move(hash)};
   else
-    what = access::create_user{std::move(x.user), std::move(hash),
-                               x.what == set_password::kind::first_admin};
+    what = access::create_user{x.user, std::move(hash), x.what == set_password::kind::first_admin};
+  if (!x.grant.empty())
+    return send_change(*context,
+                       user_with_role(std::get<access::create_user>(std::move(what)),
+                                      std::move(x.grant), std::move(x.by), std::move(x.answer)));
   // Clients need valid tokens before authentication is switched on, or their calls fail then.
   if (x.what == set_password::kind::first_admin && context->options.access.token_key.empty())
     propose_token_key();

@@ -245,7 +245,8 @@ error plan_release(release_plan& plan, const mcp_release& x) {
   return {};
 }
 
-error plan_removal(release_plan& plan, const mcp_name& name, const std::string& version) {
+error plan_removal(release_plan& plan, const mcp_name& name, const std::string& version,
+                   const std::string& expected_md5) {
   auto found = find_server(plan, name);
   if (auto* missing = std::get_if<error>(&found))
     return *missing;
@@ -254,6 +255,8 @@ error plan_removal(release_plan& plan, const mcp_name& name, const std::string& 
   if (auto refused = check_permission(
         plan.node, plan.by, {needs_ai, access_action::write, server.space, {}, server.name}))
     return refused;
+  if (!expected_md5.empty() && expected_md5 != md5_of_parts(plan, server))
+    return {409, result_code::resource_conflict, phrases::mcp_server_changed};
   if (!version.empty() && !server.has(version))
     return no_version(server, version);
   auto is_removed = [&](auto& x) { return version.empty() || x.version == version; };
@@ -302,9 +305,10 @@ void store_mcp_server(const node_context_ptr& node, mcp_release x, release_done 
 }
 
 void remove_mcp_server(const node_context_ptr& node, const mcp_name& server,
-                       const std::string& version, const author& by, release_done done) {
+                       const std::string& version, const author& by, release_done done,
+                       const std::string& expected_md5) {
   carry_out(
-    node, by, [=](release_plan& plan) { return plan_removal(plan, server, version); },
+    node, by, [=](release_plan& plan) { return plan_removal(plan, server, version, expected_md5); },
     std::move(done));
 }
 

@@ -74,8 +74,10 @@ std::string md5_of_mcp_server(node_context& node, const mcp_name& server);
 void store_mcp_server(const node_context_ptr& node, mcp_release x, release_done done);
 
 /// Removes one version, or the whole server if `version` is empty.
+/// @param expected_md5 as in `mcp_release`
 void remove_mcp_server(const node_context_ptr& node, const mcp_name& server,
-                       const std::string& version, const author& by, release_done done);
+                       const std::string& version, const author& by, release_done done,
+                       const std::string& expected_md5 = {});
 
 /// The services where the addresses of a server are registered, one for each version.
 /// @param version empty for all

@@ -4,6 +4,7 @@
 #include "protocol/access/crypto.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/text/text.hpp"
+#include "protocol/wire/record_version.hpp"
 
 namespace nacre::ai {
 
@@ -142,6 +143,16 @@ void resource_change::set_online(const std::string& version, bool is_online) {
   auto state = is_online ? version_state::online : version_state::offline;
   if (std::exchange(x.state, state) != state)
     x.updated_ms = now_ms_;
+}
+
+void resource_change::require_label(const std::string& label, const std::string& seen) const {
+  std::string now(nacre::no_version);
+  if (before_ && label == latest_label && before_->latest())
+    now = before_->latest()->version;
+  else if (before_ && label != latest_label && before_->labels.contains(label))
+    now = before_->labels.at(label);
+  if (!seen.empty() && seen != now)
+    throw error{409, result_code::resource_conflict, version_conflict_text};
 }
 
 void resource_change::set_label(const std::string& label, const std::string& version) {

@@ -36,6 +36,8 @@ public:
   void publish(const std::string& version, bool becomes_latest);
   void set_online(const std::string& version, bool is_online);
 
+  /// Refuses unless the label points to `seen`, which can be `no_version`. Empty: anywhere.
+  void require_label(const std::string& label, const std::string& seen) const;
   void set_label(const std::string& label, const std::string& version);
   /// `latest` stays unless it is among them.
   void replace_labels(const std::map<std::string, std::string>& labels);

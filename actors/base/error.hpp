@@ -37,14 +37,19 @@ enum class ec : std::uint8_t {
   /// The change needs a review, its group is a mirror, or this user may not decide about the draft.
   review_refused,
   draft_not_found,
+  /// A change doesn't name the versions that it replaces, see `version_set`.
+  version_conflict,
 };
 
 /// The result of a write: `ec::none`, or an error with a text for the caller.
 struct outcome {
   ec code = ec::none;
   std::string text;
+  /// Only after a change with a condition on versions: the versions that it has left.
+  std::string version{};
 
   bool ok() const { return code == ec::none; }
+  bool is_conflict() const { return code == ec::config_conflict || code == ec::version_conflict; }
 };
 
 } // namespace nacre

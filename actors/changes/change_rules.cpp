@@ -4,6 +4,7 @@
 
 #include "actors/base/joined_tickets.hpp"
 #include "actors/naming/admission.hpp"
+#include "protocol/access/crypto.hpp"
 #include "protocol/bridge/bridge_overrides.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/model/override_change.hpp"
@@ -17,8 +18,12 @@ namespace {
 /// One `check` for each command.
 class change_rules {
 public:
-  change_rules(node_context& node, const std::string& by)
-    : node_(node), by_(by), limits_(node.options.limits), metadata_(node.naming.metadata) {}
+  change_rules(node_context& node, propose& request)
+    : node_(node),
+      request_(request),
+      by_(request.by),
+      limits_(node.options.limits),
+      metadata_(node.naming.metadata) {}
 
   // --- overrides of instances ---
 
@@ -26,6 +31,7 @@ public:
   outcome check(const replicated::put_limited_overrides& x) {
     return check_overrides(x.what, x.terms);
   }
+  outcome check(const replicated::change_parts& x) { return check_overrides(x, {}); }
   outcome check(const replicated::expire_overrides&) { return {}; }
 
   // --- persistent instances ---
@@ -100,7 +106,12 @@ public:
                            "namespace limit reached (" + std::to_string(count) + ')');
     return {};
   }
-  outcome check(const replicated::remove_namespace&) { return {}; }
+  /// The replicated state doesn't know the services that only have ephemeral instances.
+  outcome check(const replicated::remove_namespace& x) {
+    if (!request_.if_version.empty() && node_.naming.directory.listed_in(x.id) > 0)
+      return {ec::version_conflict, "the namespace has services, so nothing was changed"};
+    return {};
+  }
 
   /// An invalid switch must not get into the log of all nodes.
   outcome check(const replicated::set_switch& x) {
@@ -110,6 +121,7 @@ public:
   }
 
   outcome check(const replicated::change_access&) { return {}; }
+  outcome check(const replicated::change_role&) { return {}; }
   outcome check(const replicated::change_bridge&) { return {}; }
 
   // --- configurations ---
@@ -117,7 +129,10 @@ public:
   outcome check(const replicated::change_config& x) {
     if (auto why = refusal_of(node_, x.what, by_))
       return {ec::review_refused, std::move(*why)};
-    return check_publish(std::get_if<configs::publish>(&x.what));
+    auto* publish = std::get_if<configs::publish>(&x.what);
+    if (!by_.starts_with(user_of_bridge(""))) // its copies would fill the history
+      choose_rules(publish);
+    return check_publish(publish);
   }
 
   // --- reviews ---
@@ -241,7 +256,19 @@ private:
   }
 
   outcome check_draft(const config_draft_ptr& x) {
-    return check_publish(x ? std::get_if<configs::publish>(&x->what) : nullptr);
+    auto* publish = x ? std::get_if<configs::publish>(&x->what) : nullptr;
+    choose_rules(publish);
+    return check_publish(publish);
+  }
+
+  /// Asks for `configs::apply_with_details` if it has another result. @param x may be null
+  void choose_rules(const configs::publish* x) {
+    auto entry = x ? node_.configs.table.find(x->key) : nullptr;
+    if (entry
+        && (x->details.contains(rollout_end_detail)
+            || (configs::changes_details(*x, entry.get())
+                && md5_of_version(entry.get(), x->gray) == hex_md5(x->content))))
+      request_.wants_new_rules = true;
   }
 
   /// @param publish null for other changes, which have no limits
@@ -271,14 +298,13 @@ private:
     return {ec::service_not_found, service_not_found_text(x.view().grouped_name())};
   }
 
-  outcome check_overrides(const replicated::put_overrides& x,
-                          const std::optional<override_terms>& terms) {
+  outcome check_overrides(const auto& x, const std::optional<override_terms>& terms) {
     auto key = x.service.view();
     // A bridge has no copy of a service whose instances are all offline in Nacos.
     bool is_hold = terms && terms->reason == hold_reason && by_.starts_with(user_of_bridge(""));
     auto present = metadata_.overrides(key);
     // Overrides with an end outlive their service.
-    bool are_stored = present && std::ranges::all_of(x.changes, [&](const override_change& one) {
+    bool are_stored = present && std::ranges::all_of(x.changes, [&](const auto& one) {
                         return present->find(one.metadata_id) != present->end();
                       });
     if (!is_hold && !are_stored && !node_.naming.directory.find_actor(key))
@@ -289,8 +315,10 @@ private:
     for (auto& change : x.changes) {
       auto known = next.find(change.metadata_id);
       auto content = changes.apply(change, known == next.end() ? nullptr : known->second);
-      if (!content)
+      if (!content) {
+        next.erase(change.metadata_id);
         continue;
+      }
       if (content != checked)
         if (auto complaint = node_.checks.metadata(content->metadata))
           return {ec::illegal_value, *complaint};
@@ -357,6 +385,7 @@ private:
   }
 
   node_context& node_;
+  propose& request_;
   const std::string& by_;
   const limit_options& limits_;
   const metadata_store& metadata_;
@@ -365,7 +394,7 @@ private:
 } // namespace
 
 outcome check_change(node_context& node, propose& x) {
-  change_rules rules(node, x.by);
+  change_rules rules(node, x);
   return std::visit([&](auto& command) { return rules.check(command); }, x.what);
 }
 

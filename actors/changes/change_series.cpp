@@ -16,6 +16,7 @@ struct change_series {
   std::vector<replicated::command> changes;
   std::function<void(const std::vector<outcome>&)> at_end;
   bool stops_at_conflict;
+  std::vector<std::string> if_versions;
   std::vector<outcome> results{};
 };
 
@@ -39,9 +40,7 @@ void continue_series(const std::shared_ptr<change_series>& all) {
     return all->at_end(all->results);
   auto tickets = joined_tickets(count, [all](const std::vector<outcome>& results) {
     all->results.insert(all->results.end(), results.begin(), results.end());
-    if (all->stops_at_conflict && std::any_of(results.begin(), results.end(), [](auto& x) {
-          return x.code == ec::config_conflict;
-        }))
+    if (all->stops_at_conflict && std::ranges::any_of(results, &outcome::is_conflict))
       return all->at_end(all->results);
     // Without a leader, the others would only wait for the same error.
     if (std::all_of(results.begin(), results.end(),
@@ -50,15 +49,21 @@ void continue_series(const std::shared_ptr<change_series>& all) {
     continue_series(all);
   });
   for (std::size_t i = 0; i < count; ++i)
-    send_change(*all->node, {std::move(all->changes[begin + i]), all->by, std::move(tickets[i])});
+    send_change(*all->node, {.what = std::move(all->changes[begin + i]),
+                             .by = all->by,
+                             .answer = std::move(tickets[i]),
+                             .if_version = std::move(all->if_versions[begin + i])});
 }
 
 } // namespace
 
 void send_series(node_context_ptr node, std::string by, std::vector<replicated::command> changes,
-                 std::function<void(const std::vector<outcome>&)> at_end, bool stops_at_conflict) {
-  continue_series(std::make_shared<change_series>(change_series{
-    std::move(node), std::move(by), std::move(changes), std::move(at_end), stops_at_conflict}));
+                 std::function<void(const std::vector<outcome>&)> at_end, bool stops_at_conflict,
+                 std::vector<std::string> if_versions) {
+  if_versions.resize(changes.size());
+  continue_series(std::make_shared<change_series>(
+    change_series{std::move(node), std::move(by), std::move(changes), std::move(at_end),
+                  stops_at_conflict, std::move(if_versions)}));
 }
 
 } // namespace nacre

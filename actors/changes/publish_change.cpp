@@ -141,7 +141,7 @@ public:
 
   // --- configurations ---
 
-  /// The answer to the start of a rollout contains its id.
+  /// The answer contains the number of the change, which is the id of a new rollout.
   void operator()(const configs::effect& x) const {
     auto before = context_->configs.table.find(x.key);
     auto changes = context_->configs.table.set(x.key, x.now);
@@ -153,7 +153,7 @@ public:
       ranking.add(x.key.namespace_id + '@' + x.key.group + '@' + x.key.data_id, changes);
     if (auto listeners = context_->configs.listeners.get())
       caf::anon_send(listeners, config_data_changed{x.key});
-    complete(answer_, {ec::none, x.started_rollout()});
+    complete(answer_, {ec::none, x.last_event()});
   }
 
   void operator()(const configs::capacity_effect& x) const {

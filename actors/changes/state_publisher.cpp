@@ -16,15 +16,19 @@ constexpr std::size_t part_size_at_start = 10'000;
 /// Completes the caller's ticket, and releases the one that all changes of a part share.
 class caller_ticket final : public ticket {
 public:
-  caller_ticket(ticket_ptr answer, ticket_ptr visible)
-    : answer_(std::move(answer)), visible_(std::move(visible)) {}
+  caller_ticket(ticket_ptr answer, ticket_ptr visible, std::string version)
+    : answer_(std::move(answer)), visible_(std::move(visible)), version_(std::move(version)) {}
   ~caller_ticket() override { complete_if_dropped(); }
 
 private:
-  void deliver(outcome result) override { nacre::complete(answer_, std::move(result)); }
+  void deliver(outcome result) override {
+    result.version = std::move(version_);
+    nacre::complete(answer_, std::move(result));
+  }
 
   ticket_ptr answer_;
   ticket_ptr visible_;
+  std::string version_;
 };
 
 /// Identifies the subject of a change. A change replaces an earlier one with the same subject.
@@ -118,7 +122,9 @@ void state_publisher_state::publish_effect(entries_committed::effect& x,
   ++context->store.published_changes;
   if (!stale.empty())
     stale.erase(subject_of(*x.change));
-  auto answer = x.answer ? std::make_shared<caller_ticket>(std::move(x.answer), visible) : visible;
+  auto answer = x.answer ? std::make_shared<caller_ticket>(std::move(x.answer), visible,
+                                                           std::move(x.done.version))
+                         : visible;
   publish_change(self, context, *x.change, answer, x.by, x.index);
 }
 

@@ -24,6 +24,8 @@ constexpr milliseconds noticeable_wait{100};
 const configs::publish& publish_in(const replicated::command& x) {
   if (const auto* direct = std::get_if<replicated::change_config>(&x))
     return std::get<configs::publish>(direct->what);
+  if (const auto* promotion = std::get_if<replicated::change_release>(&x))
+    return std::get<configs::publish>(promotion->configs.front());
   return std::get<configs::publish>(
     *reviews::submitted_by(std::get<replicated::change_review>(x).what));
 }
@@ -35,20 +37,6 @@ bool has_known_content(const configs::publish& x, const config_entry* entry) {
   const auto* gray = entry->gray(x.gray);
   return is_content_of(entry->formal, x.content)
          || (gray && is_content_of(gray->version, x.content));
-}
-
-/// Whether `x` changes a detail of the formal version. SDKs send the type `text` unless their
-/// caller names one.
-bool edits_details(const configs::publish& x, const config_entry* entry) {
-  return entry && std::ranges::any_of(detail_names, [&](std::string name) {
-           auto given = x.details.find(name);
-           if (given == x.details.end())
-             return false;
-           if (name != "type")
-             return given->second != entry->formal.detail(name);
-           auto type = known_type(given->second);
-           return type != "text" && type != entry->formal.type();
-         });
 }
 
 /// One request from its arrival until it is proposed or refused.
@@ -147,10 +135,15 @@ void send_checked(const api_environment& env, checked_publish x) {
   auto& node = *env.context;
   const auto& publish = publish_in(x.change.what);
   auto entry = node.configs.table.find(publish.key);
-  if (std::holds_alternative<replicated::change_config>(x.change.what)) {
-    auto rollout =
-      effect_on_rollout(node, publish, entry.get(), !edits_details(publish, entry.get()));
-    x.change.wants_new_rules = rollout.needs_new_rules;
+  if (!std::holds_alternative<replicated::change_review>(x.change.what)) {
+    // SDKs send the type `text` unless their caller names one.
+    auto rollout = effect_on_rollout(node, publish, entry.get(),
+                                     !configs::changes_details(publish, entry.get(), false));
+    if (auto* direct = std::get_if<replicated::change_config>(&x.change.what))
+      rollout.mark(std::get<configs::publish>(direct->what));
+    else
+      rollout.mark(std::get<configs::publish>(
+        std::get<replicated::change_release>(x.change.what).configs.front()));
     if (x.warning)
       *x.warning = std::move(rollout.warning);
   }

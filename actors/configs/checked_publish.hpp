@@ -10,7 +10,7 @@
 namespace nacre {
 
 struct checked_publish {
-  /// A publish, or a draft of one, with a ticket.
+  /// A publish, a draft of one, or a promotion, with a ticket.
   propose change;
   /// The peer of the connection.
   std::string address;
@@ -30,9 +30,15 @@ bool refuses_broken(const node_context& node, std::string_view namespace_id);
 struct rollout_effect {
   /// Says whether the rollout ends. Empty without one, or for a gray version.
   std::string warning;
-  /// See `propose::wants_new_rules`.
-  bool needs_new_rules = false;
+  /// It ends although the content stays the same.
+  bool needs_mark = false;
   bool stays_open = false;
+
+  /// See `configs::apply_with_details`.
+  void mark(configs::publish& x) const {
+    if (needs_mark)
+      x.details[rollout_end_detail] = rollout_end::replaced;
+  }
 };
 
 /// Decides whether a caller's publish ends the open rollout.

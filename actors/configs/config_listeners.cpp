@@ -10,6 +10,7 @@
 #include "protocol/nacos/naming_response.hpp"
 #include "protocol/text/counted.hpp"
 #include "protocol/text/text.hpp"
+#include "protocol/wire/record_version.hpp"
 
 namespace nacre {
 
@@ -351,21 +352,28 @@ void config_listeners_state::on(const describe_config& msg) {
     .field("group", msg.key.group)
     .field("dataId", msg.key.data_id)
     .field("exists", entry != nullptr);
-  auto write_version = [&](const config_version& x) {
+  auto write_version = [&](const config_version& x, std::string_view gray) {
     out.field("md5", x.md5)
+      .field("version", version_of(*entry, gray))
       .field("bytes", x.bytes)
       .field("modifiedAt", x.modified_ms)
       .field("modifiedBy", x.user.empty() ? x.ip : x.user + '@' + x.ip);
   };
   if (entry && entry->formal)
-    write_version(entry->formal);
+    write_version(entry->formal, {});
   out.key("grayVersions").begin_array();
   if (entry)
     for (auto& x : entry->grays) {
       out.begin_object().field("name", x.name).field("clients", x.clients);
       if (!x.rule().empty())
         out.field("rule", x.rule()).field("priority", priority_of(x.version));
-      write_version(x.version);
+      write_version(x.version, x.name);
+      out.key("details").begin_object();
+      for (const auto* name : detail_names)
+        if (auto text = (x.version.details.contains(name) ? x.version : entry->formal).detail(name);
+            !text.empty())
+          out.field(name, text);
+      out.end_object();
       out.end_object();
     }
   out.end_array().key("listeners").begin_array();

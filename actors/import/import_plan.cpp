@@ -9,6 +9,7 @@
 #include "protocol/configs/content_format.hpp"
 #include "protocol/configs/make_publish.hpp"
 #include "protocol/text/text.hpp"
+#include "protocol/wire/record_version.hpp"
 
 namespace nacre {
 
@@ -34,6 +35,7 @@ public:
     auto known = node_.naming.metadata.find_namespace(x.id);
     if (known && x.name.empty())
       return step;
+    step.replaced_version = known ? version_of(*known) : "";
     x.name = x.name.empty() ? x.id : x.name;
     x.description = shortened(x.description, namespace_description_bytes_max);
     if (known && known->name == x.name && known->description == x.description)
@@ -64,7 +66,7 @@ public:
     auto entry = node_.configs.table.find(key);
     auto known = entry ? entry->formal : config_version();
     bool may_read = terms_.may_read(key);
-    step.replaced_version = may_read ? known.md5 : std::to_string(known.number);
+    step.replaced_version = entry ? version_of(*entry, {}) : "";
     bool has_same_content = known && known.md5 == hex_md5(x.content);
     if (has_same_content && x.encrypted_key.empty()) // archives of Nacos lack the key
       x.encrypted_key = known.encrypted_key;

@@ -7,6 +7,7 @@
 #include "actors/base/identity_servers.hpp"
 #include "actors/base/ticket.hpp"
 #include "actors/runtime/local_message.hpp"
+#include "protocol/access/access_state.hpp"
 
 /// Requests to the `access_keeper`, the `ldap_keeper` and the `oidc_keeper`.
 namespace nacre {
@@ -31,6 +32,8 @@ struct set_password {
   /// Name and address of the caller.
   std::string by;
   ticket_ptr answer;
+  /// A new user gets these through a role with the same name, which nobody else may have.
+  std::vector<permission> grant{};
 };
 
 /// Queries return other users or passwords.

@@ -26,6 +26,10 @@ struct propose {
   /// Applies `replicated::newest_rules` if all members know them. Only for changes whose result
   /// depends on that, so that 0.2.0 can read the log for as long as possible.
   bool wants_new_rules = false;
+  /// The versions that the caller has seen, see `version_set::allows`. Empty for no condition.
+  std::string if_version{};
+  /// Set by the `store` when it has all changes that were acknowledged before this one.
+  bool is_confirmed = false;
 };
 
 /// Committed changes are visible to queries, up to this entry of the log.

@@ -123,28 +123,33 @@ std::vector<change> instance_changes(const publication* before, const publicatio
 std::vector<change> override_changes_of(const override_table_ptr& before,
                                         const override_table_ptr& now,
                                         const publication_set& published) {
-  static const override_table none;
-  auto& old_ones = before ? *before : none;
-  auto& new_ones = now ? *now : none;
-  // The instances' own values, for those whose override was added or removed.
-  std::map<std::string_view, std::optional<instance_override>> own;
-  auto note_missing = [&](const override_table& in, const override_table& from) {
-    for (auto& [id, x] : in)
-      if (!from.contains(id))
-        own.emplace(id, std::nullopt);
-  };
-  note_missing(new_ones, old_ones);
-  note_missing(old_ones, new_ones);
-  if (!own.empty())
+  // The instances whose overrides have changed, if they are registered.
+  std::map<std::string_view, std::optional<instance>> changed;
+  for (auto& table : {before, now})
+    if (table)
+      for (auto& [id, x] : *table)
+        if (override_in(before, id) != override_in(now, id))
+          changed.emplace(id, std::nullopt);
+  if (!changed.empty())
     published.for_each([&](const publication_ptr& x) {
       for (auto& one : x->instances)
-        if (auto i = own.find(one.metadata_id()); i != own.end())
-          i->second = instance_override{one.weight, one.enabled, one.metadata.map()};
+        if (auto i = changed.find(one.metadata_id()); i != changed.end())
+          i->second = one;
     });
   change_list changes;
-  auto compare = [&](std::string_view id, const instance_override& a, const instance_override& b) {
-    auto add = [&](change_kind what) {
-      changes.add({what, std::string(id.substr(0, id.rfind(':'))), b.set_by, b.set_ms});
+  for (auto& [id, registered] : changed) {
+    auto* old = override_in(before, id);
+    auto* next = override_in(now, id);
+    if (!next && !registered)
+      continue;
+    auto own = registered.value_or(instance());
+    auto a = old ? with_override(own, *old) : own;
+    auto b = next ? with_override(own, *next) : own;
+    // After the removal of a part, the override names the author of an older one.
+    bool names_author = next && (!old || next->set_ms > old->set_ms);
+    auto add = [&, address = std::string(id.substr(0, id.rfind(':')))](change_kind what) {
+      changes.add(
+        {what, address, names_author ? next->set_by : "", names_author ? next->set_ms : 0});
     };
     if (b.enabled != a.enabled)
       add(b.enabled ? change_kind::online : change_kind::offline);
@@ -152,23 +157,7 @@ std::vector<change> override_changes_of(const override_table_ptr& before,
       add(change_kind::weight_changed);
     if (b.metadata != a.metadata)
       add(change_kind::metadata_changed);
-  };
-  auto applied = [](const instance_override& to, instance_override x) {
-    x.metadata = merged(to.metadata, x.metadata);
-    return x;
-  };
-  for (auto& [id, x] : new_ones) {
-    if (auto old = old_ones.find(id); old != old_ones.end()) {
-      if (old->second != x)
-        compare(id, *old->second, *x);
-    } else {
-      auto values = own.at(id).value_or(instance_override{});
-      compare(id, values, applied(values, *x));
-    }
   }
-  for (auto& [id, x] : old_ones)
-    if (auto i = own.find(id); i != own.end() && i->second)
-      compare(id, applied(*i->second, *x), *i->second);
   return changes.take();
 }
 

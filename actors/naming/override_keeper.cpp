@@ -5,9 +5,10 @@
 
 #include "actors/cluster/cluster_context.hpp"
 #include "actors/cluster/readiness.hpp"
+#include "actors/naming/override_json.hpp"
 #include "protocol/bridge/bridge_overrides.hpp"
-#include "protocol/nacos/model_json.hpp"
 #include "protocol/text/counted.hpp"
+#include "protocol/wire/record_version.hpp"
 
 namespace nacre {
 
@@ -31,6 +32,75 @@ bool knows_all_instances(const node_context& node) {
   });
 }
 
+/// How long an instance that an operator has taken offline without an end may stay away.
+constexpr std::chrono::hours maintenance_max{24};
+
+bool is_maintenance(const override_part& x) {
+  return x.what == override_part::kind::offline && x.how != override_part::mode::pinned
+         && x.until_ms == 0;
+}
+
+/// How long the parts without an end stay after their instance has gone. Nothing if it doesn't
+/// matter: there are none, or they wait for the end of a maintenance.
+std::optional<milliseconds> kept_for(const node_context& node,
+                                     const std::vector<override_part>& parts) {
+  auto usual = node.options.cleaning.expired_metadata_expired;
+  if (std::ranges::any_of(parts, is_maintenance))
+    return std::max<milliseconds>(usual, maintenance_max);
+  auto has_end = [](auto& x) { return x.until_ms != 0; };
+  auto is_planned = [&](auto& x) { return x.what == override_part::kind::offline && has_end(x); };
+  if (std::ranges::all_of(parts, has_end) || std::ranges::any_of(parts, is_planned))
+    return std::nullopt;
+  return usual;
+}
+
+/// Collects what the keeper ends in one service. All of it stays if it is set again meanwhile.
+class endings {
+public:
+  explicit endings(const service_key& service)
+    : whole_{name_of(service), {}}, parts_{name_of(service), {}} {}
+
+  void end(const std::string& id, const instance_override& x) {
+    if (whole_.marks.size() < expired_at_once_max)
+      whole_.marks.push_back({id, x.set_ms});
+  }
+
+  void end_if(const std::string& id, const instance_override& x, auto has_ended) {
+    auto parts = parts_of(&x);
+    auto releases = [&](auto& one) {
+      return has_ended(one) && one.how == override_part::mode::releasing;
+    };
+    if (std::ranges::all_of(parts, has_ended) || std::ranges::any_of(parts, releases))
+      return end(id, x);
+    for (auto& one : parts)
+      if (has_ended(one))
+        change({id, one, true});
+  }
+
+  void change(part_change x) {
+    if (parts_.changes.size() >= expired_at_once_max)
+      return;
+    versions_.add(version_of(x.part));
+    parts_.changes.push_back(std::move(x));
+  }
+
+  void send(const node_context& node) && {
+    if (!whole_.marks.empty())
+      send_change(node, {std::move(whole_), {}, nullptr, true});
+    if (!parts_.changes.empty())
+      send_change(node, {.what = std::move(parts_),
+                         .by = {},
+                         .answer = nullptr,
+                         .by_leader_only = true,
+                         .if_version = versions_.replaced()});
+  }
+
+private:
+  replicated::expire_overrides whole_;
+  replicated::change_parts parts_;
+  version_set versions_;
+};
+
 } // namespace
 
 void override_keeper_state::start(node_context_ptr ctx) {
@@ -48,12 +118,10 @@ void override_keeper_state::on(const end_overrides&) {
     auto overrides = context->naming.metadata.overrides(service->view());
     if (!overrides)
       continue;
-    replicated::expire_overrides command{name_of(*service), {}};
+    endings all(*service);
     for (auto& [id, x] : *overrides)
-      if (x->until_ms != 0 && x->until_ms <= now && command.marks.size() < expired_at_once_max)
-        command.marks.push_back({id, x->set_ms});
-    if (!command.marks.empty())
-      send_change(*context, {std::move(command), {}, nullptr, true});
+      all.end_if(id, *x, [&](auto& one) { return one.until_ms != 0 && one.until_ms <= now; });
+    std::move(all).send(*context);
   }
 }
 
@@ -73,21 +141,30 @@ void override_keeper_state::expire_overrides(const service_ref& service, bool is
   auto state = context->bridges.state.get();
   for (auto& [link, settings] : state->links)
     bridges.insert(user_of_bridge(link));
-  replicated::expire_overrides command{name_of(*service), {}};
+  endings all(*service);
   for (auto& [id, content] : *overrides) {
     auto mark = std::pair(service, id);
-    bool has_ended = false;
-    if (is_hold(*content)) // its bridge ends it, or it ends with its bridge
-      has_ended = !bridges.contains(content->set_by);
-    else if (!is_sure || present.count(id) != 0 || content->until_ms != 0)
+    if (is_hold(*content)) { // its bridge ends it, or it ends with its bridge
+      if (!bridges.contains(content->set_by))
+        all.end(id, *content);
+      continue;
+    }
+    auto kept =
+      !is_sure || present.contains(id) ? std::nullopt : kept_for(*context, parts_of(content.get()));
+    if (!kept) {
       absent_since.erase(mark);
-    else
-      has_ended = now - absent_since.try_emplace(mark, now).first->second >= expired;
-    if (has_ended && command.marks.size() < expired_at_once_max)
-      command.marks.push_back({id, content->set_ms});
+      continue;
+    }
+    auto absent = now - absent_since.try_emplace(mark, now).first->second;
+    if (absent >= *kept)
+      all.end_if(id, *content, [](auto& x) { return x.until_ms == 0; });
+    else if (absent >= expired)
+      for (auto x : content->parts)
+        if (is_maintenance(x)
+            && std::exchange(x.how, override_part::mode::outlived) != override_part::mode::outlived)
+          all.change({id, std::move(x)});
   }
-  if (!command.marks.empty())
-    send_change(*context, {std::move(command), {}, nullptr, true});
+  std::move(all).send(*context);
 }
 
 /// Lists overrides. Each is kept until its end. Without one, it is kept as long as its instance
@@ -116,17 +193,11 @@ void override_keeper_state::on(const describe_overrides& msg) {
       out.begin_object()
         .field("namespaceId", service->namespace_id)
         .field("service", service->grouped_name())
-        .field("instance", id)
-        .field("weight", x->weight)
-        .field("enabled", x->enabled)
-        .key("metadata");
-      write(out, x->metadata);
-      out.field("setBy", x->set_by).field("setAt", x->set_ms).field("reason", x->reason);
-      x->until_ms == 0 ? out.null_field("until") : out.field("until", x->until_ms);
-      if (auto absent = absent_since.find({service, id}); absent != absent_since.end())
-        out.field("holdsUntil",
-                  to_ms(context->clock.wall(absent->second
-                                            + context->options.cleaning.expired_metadata_expired)));
+        .field("instance", id);
+      write_override(out, *x);
+      auto kept = kept_for(*context, parts_of(x.get()));
+      if (auto absent = absent_since.find({service, id}); kept && absent != absent_since.end())
+        out.field("holdsUntil", to_ms(context->clock.wall(absent->second + *kept)));
       else
         out.null_field("holdsUntil"); // its instance may exist
       out.end_object();

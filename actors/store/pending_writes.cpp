@@ -25,9 +25,16 @@ replicated::request pending_writes::next_request() const {
   return x;
 }
 
-void pending_writes::add(std::string request, ticket_ptr answer, steady_time until) {
+void pending_writes::add(std::string request, ticket_ptr answer, steady_time until,
+                         bool names_versions) {
   bytes_ += request.size();
-  writes_.emplace(++last_number_, write{std::move(answer), until, std::move(request)});
+  writes_.emplace(++last_number_,
+                  write{std::move(answer), until, std::move(request), names_versions});
+}
+
+bool pending_writes::names_versions(const replicated::request& x) const {
+  auto known = x.session == session_ ? writes_.find(x.number) : writes_.end();
+  return known != writes_.end() && known->second.names_versions;
 }
 
 std::vector<std::string> pending_writes::take_new(steady_time now, std::uint64_t term) {

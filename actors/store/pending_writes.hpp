@@ -31,7 +31,10 @@ public:
   /// A request with the next number. Only `add` uses this number up.
   replicated::request next_request() const;
   /// @param request what `next_request` returned, completed and encoded
-  void add(std::string request, ticket_ptr answer, steady_time until);
+  /// @param names_versions see `propose::if_version`
+  void add(std::string request, ticket_ptr answer, steady_time until, bool names_versions = false);
+  /// Whether `x` is one of these writes, and was added with `names_versions`.
+  bool names_versions(const replicated::request& x) const;
 
   /// Returns the requests that no leader has been sent yet.
   std::vector<std::string> take_new(steady_time now, std::uint64_t term);
@@ -58,6 +61,7 @@ private:
     steady_time until;
     /// As it will be stored in the log.
     std::string request;
+    bool names_versions = false;
     steady_time sent = never;
     /// The term of the leader that it was sent to.
     std::uint64_t sent_in_term = 0;

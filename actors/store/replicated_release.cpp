@@ -50,7 +50,7 @@ public:
     for (auto& part : x.configs) {
       auto change = as_config_change(std::move(part));
       reviews::remove_approver(change);
-      auto result = configs::apply(state_.configs_, std::move(change), from_.at_ms);
+      auto result = state_.apply_config(std::move(change), from_);
       if (auto* changed = std::get_if<configs::effect>(&result.effect))
         steps_.emplace_back(std::move(*changed));
     }
@@ -138,8 +138,11 @@ outcome replicated_state::apply_release(replicated::change_release x,
                                         std::vector<replicated::change>& steps) {
   release_applier applier(*this, from, steps);
   auto checked = applier.check(x);
+  auto last_before = configs_.last_number;
   if (checked.ok())
     applier.run(x);
+  if (configs_.last_number != last_before)
+    checked.text = std::to_string(configs_.last_number);
   return checked;
 }
 

@@ -4,6 +4,7 @@
 #include <array>
 #include <set>
 
+#include "actors/store/replaced_versions.hpp"
 #include "protocol/access/outside_user.hpp"
 #include "protocol/model/naming_rules.hpp"
 #include "protocol/model/override_change.hpp"
@@ -45,7 +46,8 @@ constexpr std::uint8_t imports = 11;
 /// Has no new section.
 constexpr std::uint8_t rollouts = 12;
 constexpr std::uint8_t ended_logins = 13;
-constexpr std::uint8_t newest = ended_logins;
+constexpr std::uint8_t override_parts = 14;
+constexpr std::uint8_t newest = override_parts;
 /// Written until the log has had an entry that 0.2.0 can't read.
 constexpr std::uint8_t baseline = rollouts;
 } // namespace snapshot_format
@@ -172,6 +174,10 @@ public:
 
   outcome run(const replicated::put_limited_overrides& x) {
     return change_overrides(x.what, override_changes(from_.by, from_.at_ms, x.terms));
+  }
+
+  outcome run(const replicated::change_parts& x) {
+    return change_overrides(x, override_changes(from_.by, from_.at_ms));
   }
 
   outcome run(const replicated::expire_overrides& x) {
@@ -326,18 +332,10 @@ public:
     return {};
   }
 
-  outcome run(const replicated::change_access& x) {
-    auto next = std::make_shared<access_state>(*state_.access_);
-    if (auto complaint = access::apply(*next, x.what, from_.at_ms))
-      return {ec::illegal_value, std::move(*complaint)};
-    if (auto* removal = std::get_if<access::remove_user>(&x.what)) {
-      if (from_.rules >= 3 && is_outside_person(removal->name))
-        access::end_logins(*next, removal->name, from_.at_ms);
-      drop_unused_links(*next);
-    }
-    state_.access_ = std::move(next);
-    out_.change = replicated::access_changed{state_.access_};
-    return {};
+  outcome run(const replicated::change_access& x) { return change_access({x.what}); }
+
+  outcome run(const replicated::change_role& x) {
+    return change_access(access::steps_of(*state_.access_, x.what));
   }
 
   outcome run(const replicated::change_bridge& x) {
@@ -357,7 +355,7 @@ public:
       if (auto why = state_.mirrors_->refusal_of(key_of(*draft)))
         return {ec::review_refused, std::move(*why)};
     auto next = std::make_shared<review_state>(*state_.reviews_);
-    auto result = reviews::apply(*next, state_.configs_, x.what, from_.at_ms);
+    auto result = reviews::apply(*next, state_.configs_, x.what, from_.at_ms, from_.rules >= 3);
     if (result.what != reviews::result::code::done)
       return {error_of_review(result.what), std::move(result.text)};
     state_.reviews_ = std::move(next);
@@ -373,8 +371,8 @@ public:
     return {ec::none, std::to_string(result.id)};
   }
 
-  /// Every change of a configuration without a draft passes here. If it starts a rollout, the text
-  /// is its id.
+  /// Every change of a configuration without a draft passes here. On success, the text is the
+  /// number of its last event.
   outcome run(replicated::change_config x) {
     if (auto* key = configs::changed_key(x.what))
       if (auto why = state_.mirrors_->refusal_of(*key))
@@ -382,12 +380,9 @@ public:
     if (auto why = reviews::refusal_of(*state_.reviews_, x.what, from_.by, &state_.configs_))
       return {ec::review_refused, std::move(*why)};
     reviews::remove_approver(x.what);
-    auto* publish = from_.rules >= 3 ? std::get_if<configs::publish>(&x.what) : nullptr;
-    auto result = publish
-                    ? configs::apply_over_rollout(state_.configs_, std::move(*publish), from_.at_ms)
-                    : configs::apply(state_.configs_, std::move(x.what), from_.at_ms);
+    auto result = state_.apply_config(std::move(x.what), from_);
     if (auto* changed = std::get_if<configs::effect>(&result.effect)) {
-      result.text = changed->started_rollout();
+      result.text = changed->last_event();
       out_.change = std::move(*changed);
     } else if (auto* capacity = std::get_if<configs::capacity_effect>(&result.effect)) {
       out_.change = std::move(*capacity);
@@ -426,6 +421,22 @@ public:
   outcome run(const replicated::finish_import& x) { return state_.apply_import(x, out_); }
 
 private:
+  outcome change_access(const std::vector<access::change>& steps) {
+    auto next = std::make_shared<access_state>(*state_.access_);
+    for (auto& x : steps) {
+      if (auto complaint = access::apply(*next, x, from_.at_ms))
+        return {ec::illegal_value, std::move(*complaint)};
+      if (auto* removal = std::get_if<access::remove_user>(&x)) {
+        if (from_.rules >= 3 && is_outside_person(removal->name))
+          access::end_logins(*next, removal->name, from_.at_ms);
+        drop_unused_links(*next);
+      }
+    }
+    state_.access_ = std::move(next);
+    out_.change = replicated::access_changed{state_.access_};
+    return {};
+  }
+
   /// A name is linked to an account as long as it has an entry or an exemption.
   /// @returns whether there was another link
   bool drop_unused_links(access_state& x) const {
@@ -435,7 +446,7 @@ private:
     return std::erase_if(x.accounts, is_unused) > 0;
   }
 
-  outcome change_overrides(const replicated::put_overrides& x, override_changes changes) {
+  outcome change_overrides(const auto& x, override_changes changes) {
     auto& record = state_.services_[x.service];
     auto next = record.overrides ? std::make_shared<override_table>(*record.overrides)
                                  : std::make_shared<override_table>();
@@ -443,6 +454,8 @@ private:
       auto known = next->find(change.metadata_id);
       if (auto content = changes.apply(change, known == next->end() ? nullptr : known->second))
         (*next)[change.metadata_id] = std::move(content);
+      else
+        next->erase(change.metadata_id);
     }
     record.overrides = next->empty() ? nullptr : std::move(next);
     out_.change = replicated::overrides_changed{x.service, record.overrides};
@@ -487,14 +500,22 @@ replicated_state::applied replicated_state::apply(const replicated::request& x,
   }
   used_level_ = std::max(used_level_, x.level());
   applier one(*this, x, index, out);
-  out.done = must_wait_for_import(x.what)
-               ? outcome{ec::unavailable, "the first import is running, try again"}
-               : std::visit([&](auto& command) { return one.run(command); }, x.what);
+  if (must_wait_for_import(x.what))
+    out.done = {ec::unavailable, "the first import is running, try again"};
+  else if (!x.if_version.empty() && !versions_for(*this, x.what).allows(x.if_version))
+    out.done = {ec::version_conflict, version_conflict_text};
+  else
+    out.done = std::visit([&](auto& command) { return one.run(command); }, x.what);
   of.answered_below = std::max(of.answered_below, x.answered_below);
   of.done[x.number] = out.done;
   of.done.erase(of.done.begin(), of.done.lower_bound(of.answered_below));
   forget_old_sessions();
   return out;
+}
+
+configs::result replicated_state::apply_config(configs::change x, const replicated::request& from) {
+  return from.rules >= 3 ? configs::apply_with_details(configs_, std::move(x), from.at_ms)
+                         : configs::apply(configs_, std::move(x), from.at_ms);
 }
 
 void replicated_state::forget_old_sessions() {
@@ -564,8 +585,11 @@ std::string replicated_state::save() const {
     static const override_table none;
     auto& overrides = x.overrides ? *x.overrides : none;
     count(overrides);
-    for (auto& [id, content] : overrides)
+    for (auto& [id, content] : overrides) {
       out(id, *content, content->reason, content->until_ms);
+      if (format >= snapshot_format::override_parts)
+        out(content->parts);
+    }
     count(x.instances);
     for (auto& [where, one] : x.instances)
       out(*one.what, one.unhealthy_since_ms);
@@ -617,6 +641,8 @@ replicated_state replicated_state::load(std::string_view bytes) {
       in(id, *content);
       if (written_as >= snapshot_format::override_terms)
         in(content->reason, content->until_ms);
+      if (written_as >= snapshot_format::override_parts)
+        in(content->parts);
       (*overrides)[id] = *contents.insert(std::move(content)).first;
     });
     if (!overrides->empty())

@@ -6,6 +6,7 @@
 #include "actors/cluster/cluster_context.hpp"
 #include "actors/runtime/batch_threads.hpp"
 #include "actors/store/config_effects.hpp"
+#include "actors/store/replaced_versions.hpp"
 #include "actors/store/store_rules.hpp"
 #include "logging/logs.hpp"
 #include "protocol/wire/store_codec.hpp"
@@ -234,6 +235,11 @@ void store_state::apply(const raft::entry& x, entries_committed& out) {
   for_each_config_effect(applied, [this](auto& change) { keep_config(change); });
   for (auto& step : applied.steps)
     out.effects.push_back({{}, std::move(step), request.by, nullptr, true, x.at.index});
+  if (writes.names_versions(request)) {
+    applied.done.version = versions_for(state, request.what).replaced();
+    if (applied.done.is_conflict())
+      applied.done.code = ec::version_conflict;
+  }
   auto answer = writes.take_committed(request);
   out.effects.push_back({std::move(applied.done), std::move(applied.change), std::move(request.by),
                          std::move(answer), false, x.at.index});

@@ -50,19 +50,28 @@ void store_state::on(propose& msg) {
       {ec::unavailable, "this node was paused, so the request may be outdated; try again"});
   if (writes.is_full())
     return complete(msg.answer, {ec::unavailable, "too many writes are waiting for the cluster"});
+  bool needs_new_rules =
+    !msg.if_version.empty() || std::holds_alternative<replicated::change_role>(msg.what);
+  bool has_new_rules =
+    (needs_new_rules || msg.wants_new_rules) && members_understand(node_level, context->cluster);
+  if (needs_new_rules && !has_new_rules && !prepare_for_previous_release(msg))
+    return;
   auto x = writes.next_request();
   x.by = std::move(msg.by);
   x.at_ms = to_ms(context->clock.agreed());
   x.what = std::move(msg.what);
-  if (msg.wants_new_rules && members_understand(node_level, context->cluster))
+  if (has_new_rules) {
     x.rules = replicated::newest_rules;
+    x.if_version = msg.if_version;
+  }
   auto request = encode_request(x);
   if (request.size() > request_bytes_max)
     return complete(msg.answer,
                     {ec::limit_reached, "the write has " + std::to_string(request.size())
                                           + " bytes, which is more than the limit of "
                                           + std::to_string(request_bytes_max)});
-  writes.add(std::move(request), std::move(msg.answer), context->clock.steady() + request_timeout);
+  writes.add(std::move(request), std::move(msg.answer), context->clock.steady() + request_timeout,
+             !msg.if_version.empty());
   work_later();
 }
 

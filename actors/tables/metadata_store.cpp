@@ -19,9 +19,15 @@ namespace {
 /// When the first override ends, 0 if none does.
 std::int64_t first_end(const override_table& overrides) {
   std::int64_t first = 0;
-  for (auto& [id, x] : overrides)
-    if (x->until_ms != 0 && (first == 0 || x->until_ms < first))
-      first = x->until_ms;
+  auto note = [&](std::int64_t end) {
+    if (end != 0 && (first == 0 || end < first))
+      first = end;
+  };
+  for (auto& [id, x] : overrides) {
+    note(x->until_ms);
+    for (auto& part : x->parts)
+      note(part.until_ms);
+  }
   return first;
 }
 

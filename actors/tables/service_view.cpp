@@ -48,7 +48,7 @@ const instance_override* service_view::override_of(const instance& published) co
 
 bool service_view::is_enabled(const instance& published) const {
   auto* changed = override_of(published);
-  return changed ? changed->enabled : published.enabled;
+  return changed ? changed->enables(published) : published.enabled;
 }
 
 instance service_view::effective(const instance& published) const {

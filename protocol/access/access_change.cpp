@@ -101,9 +101,10 @@ complaint run(access_state& state, const add_admin& x, std::int64_t) {
 complaint run(access_state& state, const remove_role& x, std::int64_t) {
   if (x.role == admin_role)
     return "role '" + x.role + "' is not permitted to delete!";
-  for (auto i = state.roles.begin(); i != state.roles.end();) {
-    if (x.user.empty() || i->first == x.user)
-      std::erase(i->second, x.role);
+  auto [i, end] = x.user.empty() ? std::pair(state.roles.begin(), state.roles.end())
+                                 : state.roles.equal_range(x.user);
+  while (i != end) {
+    std::erase(i->second, x.role);
     i = i->second.empty() ? state.roles.erase(i) : std::next(i);
   }
   if (x.user.empty())
@@ -155,6 +156,29 @@ complaint run(access_state& state, const link_account& x, std::int64_t) {
 }
 
 } // namespace
+
+std::vector<change> steps_of(const access_state& state, const role_change& x) {
+  auto steps = x.first;
+  bool removes_user = !steps.empty() && std::holds_alternative<remove_user>(steps.front());
+  bool is_unused = std::ranges::none_of(state.roles, [&](auto& of) {
+    return state.has_role(of.first, x.role) && !(removes_user && of.first == x.role);
+  });
+  // A user must not inherit the permissions of an earlier one with the same name.
+  if (is_unused && state.permissions.contains(x.role)
+      && (removes_user || std::ranges::count(x.add_users, x.role) > 0))
+    steps.emplace_back(remove_role{x.role, {}});
+  for (auto& user : x.add_users)
+    if (!state.has_role(user, x.role))
+      steps.emplace_back(add_role{x.role, user});
+  for (auto& what : x.grant)
+    steps.emplace_back(add_permission{x.role, what});
+  for (auto& what : x.revoke)
+    if (std::ranges::count(x.grant, what) == 0)
+      steps.emplace_back(remove_permission{x.role, what});
+  for (auto& user : x.remove_users)
+    steps.emplace_back(remove_role{x.role, user});
+  return steps;
+}
 
 std::optional<std::string> check_name(std::string_view name) {
   const std::size_t chars_max = has_outside_prefix(name) ? 200 : 50;

@@ -5,6 +5,7 @@
 #include <string>
 #include <tuple>
 #include <variant>
+#include <vector>
 
 #include "protocol/access/access_state.hpp"
 
@@ -91,6 +92,22 @@ struct add_admin {
 using change =
   std::variant<create_user, change_password, remove_user, add_role, remove_role, add_permission,
                remove_permission, create_token_key, link_account, add_admin>;
+
+/// Changes the users and permissions of a role.
+struct role_change {
+  /// Creates or removes the user with the role's name in the same step.
+  std::vector<change> first{};
+  std::string role;
+  std::vector<std::string> add_users{};
+  std::vector<std::string> remove_users{};
+  std::vector<permission> grant{};
+  std::vector<permission> revoke{};
+
+  auto fields() { return std::tie(first, role, add_users, remove_users, grant, revoke); }
+};
+
+/// The single changes that carry out `x` in this state.
+std::vector<change> steps_of(const access_state& state, const role_change& x);
 
 /// Checks the name of a new user or role. @returns a complaint such as `is blank`
 std::optional<std::string> check_name(std::string_view name);

@@ -23,12 +23,13 @@ constexpr std::size_t parts_max = 64;
 
 result failure(result::code what, std::string text) { return {what, std::move(text), {}}; }
 
-void take_details(config_version& version, const config_details& changed) {
+void take_details(config_version& version, const config_details& changed,
+                  bool keeps_empty = false) {
   for (auto& [name, value] : changed)
-    if (value.empty())
+    if (value.empty() && !keeps_empty)
       version.details.erase(name);
     else
-      version.details[name] = name == "type" ? known_type(value) : value;
+      version.details[name] = name == "type" && !value.empty() ? known_type(value) : value;
 }
 
 /// The place of the version that `x` replaces. Null if there are too many versions.
@@ -79,7 +80,7 @@ result missing_part() {
   return failure(result::code::incomplete, "a part of the content is missing, try again");
 }
 
-enum class publish_kind : std::uint8_t { plain, copy, over_rollout };
+enum class publish_kind : std::uint8_t { plain, copy, with_details };
 
 result run(config_state& state, publish& x, std::int64_t at_ms,
            publish_kind kind = publish_kind::plain) {
@@ -92,6 +93,9 @@ result run(config_state& state, publish& x, std::int64_t at_ms,
   bool is_rollout = x.gray == rollout_name;
   if (auto why = is_rollout ? hindrance_to_rollout(x, next.get()) : ""; !why.empty())
     return failure(result::code::conflict, std::string(why));
+  bool has_details = kind == publish_kind::with_details;
+  bool ends_rollout = has_details && x.details.erase(rollout_end_detail) > 0;
+  bool has_new_details = has_details && changes_details(x, next.get());
   auto* version = version_for(x, *next);
   if (!version)
     return failure(result::code::invalid, "a configuration can have at most "
@@ -103,7 +107,8 @@ result run(config_state& state, publish& x, std::int64_t at_ms,
     return failure(result::code::conflict, phrases::cas_failed);
   auto before = *version;
   auto md5 = hex_md5(x.content);
-  bool is_news = !exists || md5 != before.md5 || x.encrypted_key != before.encrypted_key;
+  bool has_new_content = !exists || md5 != before.md5 || x.encrypted_key != before.encrypted_key;
+  bool is_news = has_new_content || has_new_details;
   // A message belongs to the publish that has created the version.
   if (is_news)
     version->details.erase(message_detail);
@@ -112,13 +117,12 @@ result run(config_state& state, publish& x, std::int64_t at_ms,
   if (is_copy || is_rollout)
     version->details = std::move(x.details);
   else
-    take_details(*version, x.details);
+    take_details(*version, x.details, has_details && !x.gray.empty());
   version->user = x.user;
   version->ip = x.ip;
   version->modified_ms = at_ms;
   std::vector<config_event> events;
-  if ((is_news || kind == publish_kind::over_rollout) && x.gray.empty()
-      && next->gray(rollout_name) != nullptr)
+  if ((has_new_content || ends_rollout) && x.gray.empty() && next->gray(rollout_name) != nullptr)
     events.push_back(
       end_rollout(state, *next, {x.key, {}, x.user, x.ip}, rollout_end::replaced, at_ms));
   if (is_news) {
@@ -307,8 +311,26 @@ result apply_copy(config_state& state, publish x, std::int64_t at_ms) {
   return run(state, x, at_ms, publish_kind::copy);
 }
 
-result apply_over_rollout(config_state& state, publish x, std::int64_t at_ms) {
-  return run(state, x, at_ms, publish_kind::over_rollout);
+result apply_with_details(config_state& state, change x, std::int64_t at_ms) {
+  auto* version = std::get_if<publish>(&x);
+  return version ? run(state, *version, at_ms, publish_kind::with_details)
+                 : apply(state, std::move(x), at_ms);
+}
+
+bool changes_details(const publish& x, const config_entry* entry, bool counts_text) {
+  const auto* gray = entry ? entry->gray(x.gray) : nullptr;
+  if (!entry || (!gray && !x.gray.empty()))
+    return false;
+  const auto& known = gray ? gray->version : entry->formal;
+  return (gray && gray->clients != x.clients) || std::ranges::any_of(x.details, [&](auto& given) {
+           auto& [name, value] = given;
+           if (name == "type")
+             return known_type(value) != known.type()
+                    && (counts_text || known_type(value) != "text");
+           bool is_detail = name == rule_detail || name == priority_detail
+                            || std::ranges::count(detail_names, name) > 0;
+           return is_detail && value != known.detail(name);
+         });
 }
 
 } // namespace nacre::configs

@@ -148,9 +148,9 @@ struct effect {
   /// The number of the version in `now` that has this content.
   std::uint64_t content_number = 0;
 
-  /// The id of the rollout that this change has started. Empty for other changes.
-  std::string started_rollout() const {
-    return now && now->rollout(content_number) ? std::to_string(content_number) : std::string();
+  /// The number of the last event, which is also the id of a new rollout. Empty without events.
+  std::string last_event() const {
+    return events.empty() ? std::string() : std::to_string(events.back().number);
   }
 };
 
@@ -187,7 +187,13 @@ result apply(config_state& state, change x, std::int64_t at_ms);
 /// The same for a version of another site, which gets exactly the details of `x`.
 result apply_copy(config_state& state, publish x, std::int64_t at_ms);
 
-/// The same for a publish that ends the open rollout even if the formal content stays the same.
-result apply_over_rollout(config_state& state, publish x, std::int64_t at_ms);
+/// The same by the newest rules, in which other details make a new version too. A publish with the
+/// `rollout_end_detail` ends the open rollout even if the formal content stays the same.
+result apply_with_details(config_state& state, change x, std::int64_t at_ms);
+
+/// Whether `x` changes a detail or the clients of the version that it replaces.
+/// @param entry may be null
+/// @param counts_text whether a change of the type to `text` counts
+bool changes_details(const publish& x, const config_entry* entry, bool counts_text = true);
 
 } // namespace nacre::configs

@@ -26,8 +26,8 @@ struct config_key {
 };
 
 /// The fields besides the content, by Nacos' parameter names: `type`, `appName`, `desc`,
-/// `config_tags`, `use`, `effect` and `schema`, and the names below. Only a rollout has empty
-/// values: the details that its finish removes.
+/// `config_tags`, `use`, `effect` and `schema`, and the names below. Only gray versions have
+/// empty values: the details that their promotion removes.
 using config_details = std::map<std::string, std::string, std::less<>>;
 
 /// The detail in which the author explains a publish. The next version doesn't inherit it.

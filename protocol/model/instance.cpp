@@ -40,8 +40,9 @@ bool same_instance(const instance& a, const instance& b) {
 
 instance with_override(const instance& published, const instance_override& stored) {
   auto effective = published;
-  effective.weight = stored.weight;
-  effective.enabled = stored.enabled;
+  if (stored.pins(override_part::kind::weight))
+    effective.weight = stored.weight;
+  effective.enabled = stored.enables(published);
   effective.metadata = merged(published.metadata, stored.metadata);
   return effective;
 }

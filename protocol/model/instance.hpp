@@ -1,9 +1,11 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <string_view>
 #include <tuple>
+#include <vector>
 
 #include "containers/shared_text.hpp"
 #include "containers/short_text.hpp"
@@ -86,6 +88,37 @@ std::size_t wire_bytes(const instance& x);
 /// Whether both look the same in responses. Two weights that are NaN count as equal.
 bool same_instance(const instance& a, const instance& b);
 
+/// One thing that somebody has set for an instance, with its own reason and end.
+struct override_part {
+  /// An override has one `offline` for each reason, and at most one part of each other kind.
+  enum class kind : std::uint8_t { offline, online, weight, metadata };
+  enum class mode : std::uint8_t {
+    /// It comes from an override without parts.
+    pinned,
+    own,
+    /// Like `own`, and its instance has been gone for longer than Nacos would have kept it.
+    outlived,
+    /// The whole override ends with it.
+    releasing,
+  };
+
+  kind what = kind::offline;
+  mode how = mode::own;
+  /// For other kinds, the weight that the instance had then.
+  double weight = 1.0;
+  metadata_map metadata{};
+  std::string set_by{};
+  std::int64_t set_ms = 0;
+  std::string reason{};
+  std::int64_t until_ms = 0;
+
+  auto fields() { return std::tie(what, how, weight, metadata, set_by, set_ms, reason, until_ms); }
+
+  bool replaces(const override_part& x) const {
+    return what == x.what && (what != kind::offline || reason == x.reason);
+  }
+};
+
 /// Changes that an operator made to an instance (Nacos `InstanceMetadata`). `weight` and `enabled`
 /// replace the client's values, and `metadata` is added to the client's.
 struct instance_override {
@@ -99,10 +132,19 @@ struct instance_override {
   std::string reason{};
   /// When it ends. 0: only when it is removed.
   std::int64_t until_ms = 0;
+  /// Empty if it comes from Nacos' calls, a bridge or 0.2.0. Otherwise, only these parts replace
+  /// the client's values. The fields above then have their values, and the terms of the newest one.
+  std::vector<override_part> parts{};
 
-  /// The replicated fields. `reason` and `until_ms` are encoded separately, because older
-  /// formats lack them.
+  /// The replicated fields. The others are encoded separately, because older formats lack them.
   auto fields() { return std::tie(weight, enabled, metadata, set_by, set_ms); }
+
+  bool pins(override_part::kind what) const {
+    return parts.empty() || std::ranges::find(parts, what, &override_part::what) != parts.end();
+  }
+  bool enables(const instance& published) const {
+    return enabled && (published.enabled || pins(override_part::kind::online));
+  }
 };
 
 /// Returns the instance as it appears in responses (Nacos `InstanceUtil.parseToApiInstance`).

@@ -8,6 +8,7 @@
 #include <string>
 #include <tuple>
 #include <utility>
+#include <vector>
 
 #include "protocol/model/service_metadata.hpp"
 
@@ -31,6 +32,26 @@ struct override_terms {
   friend bool operator==(const override_terms&, const override_terms&) = default;
 };
 
+/// Sets or removes one part of the override of an instance.
+struct part_change {
+  /// `ip:port:cluster`
+  std::string metadata_id;
+  override_part part;
+  bool removes = false;
+
+  auto fields() { return std::tie(metadata_id, part, removes); }
+};
+
+/// An override without parts counts as those that have the same effect.
+/// @param x may be null
+std::vector<override_part> parts_of(const instance_override* x);
+
+/// Null if there are no parts.
+override_ptr override_of_parts(std::vector<override_part> parts);
+
+/// Adds `x`, instead of the part that it replaces.
+void put_part(std::vector<override_part>& parts, override_part x);
+
 /// Applies the changes of one command. Equal results share one object, so a change of many
 /// instances takes little memory. Pure, one thread at a time.
 class override_changes {
@@ -45,6 +66,7 @@ public:
 
   /// Returns the override that replaces `known`. Null means that there is no override.
   override_ptr apply(const override_change& change, const override_ptr& known);
+  override_ptr apply(const part_change& change, const override_ptr& known);
 
 private:
   override_ptr make(const override_change& change, const override_ptr& known) const;

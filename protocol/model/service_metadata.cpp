@@ -105,8 +105,11 @@ std::size_t bytes_of(const override_table& x) {
   std::set<const instance_override*> seen;
   for (auto& [id, content] : x) {
     bytes += node_bytes + id.size();
-    if (seen.insert(content.get()).second)
-      bytes += sizeof *content + bytes_of(content->metadata);
+    if (!seen.insert(content.get()).second)
+      continue;
+    bytes += sizeof *content + bytes_of(content->metadata);
+    for (auto& part : content->parts)
+      bytes += sizeof part + bytes_of(part.metadata) + part.reason.size();
   }
   return bytes;
 }

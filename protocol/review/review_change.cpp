@@ -25,8 +25,8 @@ public:
   using code = result::code;
   using stage = config_draft::stage;
 
-  review_applier(review_state& state, config_state& all, std::int64_t at_ms)
-    : state_(state), configs_(all), at_ms_(at_ms) {}
+  review_applier(review_state& state, config_state& all, std::int64_t at_ms, bool with_details)
+    : state_(state), configs_(all), at_ms_(at_ms), with_details_(with_details) {}
 
   result run(put_policy& x) {
     if (!state_.policies.contains(x.namespace_id)
@@ -159,7 +159,8 @@ private:
     auto what = as_config_change(draft.what);
     if (auto* publish = std::get_if<configs::publish>(&what))
       mark(publish->details);
-    auto done = configs::apply(configs_, std::move(what), at_ms_);
+    auto done = with_details_ ? configs::apply_with_details(configs_, std::move(what), at_ms_)
+                              : configs::apply(configs_, std::move(what), at_ms_);
     auto* effect = std::get_if<configs::effect>(&done.effect);
     if (!effect)
       return failure_of(std::move(done));
@@ -210,6 +211,7 @@ private:
   review_state& state_;
   config_state& configs_;
   const std::int64_t at_ms_;
+  const bool with_details_;
 };
 
 } // namespace
@@ -233,8 +235,9 @@ const proposal* submitted_by(const change& x) {
   return draft ? &draft->what : nullptr;
 }
 
-result apply(review_state& state, config_state& all, change x, std::int64_t at_ms) {
-  review_applier applier(state, all, at_ms);
+result apply(review_state& state, config_state& all, change x, std::int64_t at_ms,
+             bool with_details) {
+  review_applier applier(state, all, at_ms, with_details);
   return std::visit([&](auto& what) { return applier.run(what); }, x);
 }
 

@@ -118,7 +118,9 @@ std::optional<std::string> lack_of_room(const review_state& state, const submit&
 
 /// Applies `x`. After an error, drafts and configurations are unchanged.
 /// @param at_ms when the change was requested, in milliseconds since 1970
-result apply(review_state& state, config_state& all, change x, std::int64_t at_ms);
+/// @param with_details see `configs::apply_with_details`
+result apply(review_state& state, config_state& all, change x, std::int64_t at_ms,
+             bool with_details = false);
 
 /// The change that `x` submits as a draft. Null if it submits none.
 const proposal* submitted_by(const change& x);

@@ -197,7 +197,7 @@ struct change_review {
   auto fields() { return std::tie(what); }
 };
 
-/// Changes the configurations of an MCP server or an agent together with its addresses, or nothing.
+/// Changes several configurations, and the addresses of their MCP server or agent, or nothing.
 struct change_release {
   /// A configuration as the sender has read it.
   struct expected {
@@ -229,7 +229,7 @@ struct change_release {
   config_key list;
   /// Fails in the same way if another configuration in the group of `list` has this tag.
   std::string unique_tag;
-  /// Formal versions without conditions. Queries see them in this order, after new addresses and
+  /// Versions without conditions. Queries see them in this order, after new addresses and
   /// before old ones are removed.
   std::vector<proposal> configs;
   std::vector<put_address> new_addresses;
@@ -289,6 +289,24 @@ struct finish_import {
   auto fields() { return std::tie(run, namespaces, accounts, skipped); }
 };
 
+/// Changes single parts of overrides of one service.
+struct change_parts {
+  static constexpr needed_level needs{wire_level::release_0_3,
+                                      "overrides have no parts until all nodes are upgraded"};
+
+  service_name service;
+  std::vector<part_change> changes;
+
+  auto fields() { return std::tie(service, changes); }
+};
+
+/// While a member runs 0.2.0, the store proposes its steps instead.
+struct change_role {
+  access::role_change what;
+
+  auto fields() { return std::tie(what); }
+};
+
 /// The group of the services that releases create for their addresses.
 inline constexpr std::string_view release_services_group = "mcp-endpoints";
 
@@ -305,7 +323,7 @@ using command =
                remove_service, put_instance, remove_instance, put_namespace, remove_namespace,
                set_switch, set_health, change_access, change_config, put_limited_overrides,
                change_bridge, change_review, change_release, change_sites, copy_configs,
-               begin_import, import_config, finish_import>;
+               begin_import, import_config, finish_import, change_parts, change_role>;
 
 /// A command that the previous release doesn't understand has a `static constexpr needed_level
 /// needs`.
@@ -326,7 +344,7 @@ inline needed_level needs_of(const command& x) {
 /// - 2: changing settings doesn't change the kind of a service with persistent instances, and
 ///   `pushVersion` replaces only the version of the same SDK
 /// - 3: removing a user of LDAP or OIDC ends their logins, and removing the last bridge those of
-///   Nacos. A formal publish ends the rollout even if its content is the same
+///   Nacos. Changes of configurations follow `configs::apply_with_details`
 inline constexpr std::uint8_t newest_rules = 3;
 /// The newest rules that 0.2.0 knows.
 inline constexpr std::uint8_t baseline_rules = 2;
@@ -346,6 +364,9 @@ struct request {
   command what;
   /// The version of the rules by which all nodes apply it. Encoded as the version of the format.
   std::uint8_t rules = baseline_rules;
+  /// See `version_set::allows`. Empty for no condition. Otherwise, it needs the newest rules, and
+  /// is encoded after the other fields.
+  std::string if_version{};
 
   auto fields() { return std::tie(session, number, answered_below, by, at_ms, what); }
 

@@ -21,13 +21,21 @@ static void complete(override_change& x) {
     throw unreadable_frame("unknown kind of change");
 }
 
-std::string encode_request(const replicated::request& x) { return wire::to_bytes(x.rules, x); }
+std::string encode_request(const replicated::request& x) {
+  wire::frame_writer out;
+  out(x.rules, x);
+  if (!x.if_version.empty())
+    out(x.if_version);
+  return out.finish();
+}
 
 replicated::request decode_request(std::string_view bytes) {
   wire::frame_reader in(bytes);
   replicated::request x;
   x.rules = in.take_version_up_to(replicated::newest_rules);
   in(x);
+  if (x.rules > replicated::baseline_rules && !in.is_at_end())
+    in(x.if_version);
   in.require_end();
   return x;
 }

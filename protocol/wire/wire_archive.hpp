@@ -77,8 +77,10 @@ public:
     return found;
   }
 
+  bool is_at_end() const { return rest_.empty(); }
+
   void require_end() const {
-    if (!rest_.empty())
+    if (!is_at_end())
       throw unreadable_frame("unexpected bytes at the end");
   }
 
@@ -122,6 +124,12 @@ inline void complete(instance& x) {
 
 /// The sender may have written the metadata in another order.
 inline void complete(instance_override& x) { x.metadata = make_metadata(std::move(x.metadata)); }
+
+inline void complete(override_part& x) {
+  if (x.what > override_part::kind::metadata || x.how > override_part::mode::releasing)
+    throw unreadable_frame("unknown part of an override");
+  x.metadata = make_metadata(std::move(x.metadata));
+}
 
 template <class T>
 constexpr bool is_pair = false;
