@@ -9,6 +9,8 @@ namespace nacre {
 reply report_or_error(const outcome& result) {
   if (result.ok())
     return json_reply(result.text);
+  if (result.is_conflict())
+    return conflict_reply(result.text);
   if (result.code == ec::review_refused)
     return own_error(403, result.text);
   if (result.code == ec::not_restartable)

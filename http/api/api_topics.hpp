@@ -18,6 +18,7 @@ std::vector<api_call> override_calls();
 
 // Configurations
 std::vector<api_call> config_calls();
+std::vector<api_call> config_change_calls();
 std::vector<api_call> config_history_calls();
 std::vector<api_call> config_transfer_calls();
 std::vector<api_call> config_listener_calls();
@@ -45,6 +46,7 @@ std::vector<api_call> oidc_calls();
 std::vector<api_call> user_calls();
 std::vector<api_call> role_calls();
 std::vector<api_call> permission_calls();
+std::vector<api_call> access_change_calls();
 std::vector<api_call> me_calls();
 
 // Services and configurations together

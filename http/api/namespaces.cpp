@@ -5,6 +5,7 @@
 #include "http/api/visible_namespaces.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/text/text.hpp"
+#include "protocol/wire/record_version.hpp"
 
 namespace nacre {
 
@@ -162,6 +163,11 @@ std::optional<reply> check_id_for_console(http_call& c) {
 
 std::optional<reply> list_visible_namespaces(http_call& c) {
   auto rights = rights_of(c);
+  std::map<std::string_view, std::size_t> drafts;
+  auto reviews = c.context().configs.reviews.get();
+  for (auto& [id, x] : reviews->drafts)
+    if (x->is_open() && rights.may_read(key_of(x->what)))
+      ++drafts[key_of(x->what).namespace_id];
   json_writer out;
   out.begin_object().key("namespaces").begin_array();
   for (auto& x : known_namespaces(c.context()))
@@ -172,6 +178,10 @@ std::optional<reply> list_visible_namespaces(http_call& c) {
         .field("description", x.description)
         .field("services", content.services)
         .field("configurations", content.configs)
+        .field("drafts", drafts[x.id])
+        .field("version", c.context().naming.metadata.find_namespace(x.id)
+                            ? version_of(x)
+                            : std::string(no_version))
         .end_object();
   out.end_array().end_object();
   return json_reply(out.take());

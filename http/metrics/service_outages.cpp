@@ -33,7 +33,8 @@ absent_instances count_absent(const service_view& x) {
         result.unhealthy += one.healthy ? 0 : 1;
       } else {
         ++result.offline;
-        result.taken_offline += x.override_of(one) ? 1 : 0;
+        auto* changed = x.override_of(one);
+        result.taken_offline += changed && !changed->enabled ? 1 : 0;
       }
     }
   });

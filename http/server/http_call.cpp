@@ -54,7 +54,10 @@ public:
 
 private:
   void deliver(outcome result) override {
-    auto answer = rendered(result);
+    auto answer =
+      result.code == ec::version_conflict ? conflict_reply(result.text) : rendered(result);
+    if (result.ok() && !result.version.empty())
+      answer.more_headers.append("Nacre-Version: ").append(result.version).append("\r\n");
     if (result.ok()) // the result may be the answer of another node, which has failed
       finish_audit(audit_, answer);
     else
@@ -308,8 +311,25 @@ ticket_ptr http_call::later(std::function<reply(const outcome&)> render) const {
 }
 
 std::optional<reply> http_call::change(replicated::command x, ticket_ptr answer) const {
-  send_change(context(), {std::move(x), asked_by(), std::move(answer)});
+  send_change(context(), proposal_of(std::move(x), std::move(answer)));
   return std::nullopt;
+}
+
+propose http_call::proposal_of(replicated::command x, ticket_ptr answer) const {
+  return {.what = std::move(x),
+          .by = asked_by(),
+          .answer = std::move(answer),
+          .if_version = if_version()};
+}
+
+std::string http_call::if_version() const {
+  constexpr std::size_t bytes_max = std::size_t{64} * 1024;
+  auto text = params.find("ifVersion");
+  // An empty variable of a script must not switch the condition off.
+  if (text && (is_blank(*text) || text->size() > bytes_max))
+    throw refusal{
+      own_error(400, "ifVersion must be none, or versions that are separated by commas")};
+  return std::string(trim(text.value_or("")));
 }
 
 ticket_ptr http_call::later_done() const {

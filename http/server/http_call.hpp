@@ -142,6 +142,12 @@ public:
     return change(std::move(x), later_done());
   }
   std::optional<reply> change(replicated::command x, ticket_ptr answer) const;
+  /// A change by this caller, with the condition of the request.
+  propose proposal_of(replicated::command x, ticket_ptr answer) const;
+  /// The parameter `ifVersion`, see `version_set::allows`. Empty if there is none.
+  std::string if_version() const;
+  /// Whether one of Nacos' reads is asked to add the field `version`.
+  bool wants_version() const { return optional("withVersion") == "true"; }
 
   /// A ticket that answers `ok` in the format of the API, or the error.
   ticket_ptr later_done() const;

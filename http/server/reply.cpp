@@ -215,6 +215,16 @@ reply own_error(unsigned status, std::string_view text) {
   return x;
 }
 
+reply conflict_reply(std::string_view text) {
+  json_writer out;
+  out.begin_object()
+    .field("error", text)
+    .field("code", static_cast<int>(result_code::resource_conflict));
+  auto x = json_reply(out.end_object().take());
+  x.status = 409;
+  return x;
+}
+
 reply failure_v1(const outcome& failed) {
   return text_error(row_of(failed.code).status, failure_text(failed));
 }

@@ -115,6 +115,9 @@ reply param_check_error(std::string_view message);
 /// An error of nacre's own calls: `{"error":…}`.
 reply own_error(unsigned status, std::string_view text);
 
+/// The answer to a change that is based on another version than the present one.
+reply conflict_reply(std::string_view text);
+
 /// The answers to a failed write. Only these functions map `ec` to HTTP.
 reply failure_v1(const outcome& failed);
 reply failure_result(const outcome& failed);

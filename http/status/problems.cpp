@@ -86,6 +86,7 @@ public:
       check_members(*node_.cluster);
     check_time();
     check_hidden_instances();
+    check_returned_instances();
     check_administrator();
     check_published_passwords();
     check_open_bridges();
@@ -140,6 +141,24 @@ private:
       warning("status-overridden", self_,
               "an operator has set the status " + std::string(status.name),
               "set the switch overriddenServerStatus to UP after the maintenance");
+  }
+
+  /// The operator may have forgotten the entry, or another application may have the address now.
+  void check_returned_instances() {
+    auto has_outlived = [](auto& x) { return x.how == override_part::mode::outlived; };
+    std::size_t count = 0;
+    for (auto& service : node_.naming.metadata.overridden_services())
+      if (auto view = node_.naming.directory.find(service->view()))
+        view->publications.for_each([&](const publication_ptr& published) {
+          for (auto& one : published->instances)
+            if (auto* x = view->override_of(one); x && std::ranges::any_of(x->parts, has_outlived))
+              ++count;
+        });
+    if (count > 0)
+      warning("returned-offline", self_,
+              "instances have returned after a maintenance, and are still offline (instances: "
+                + std::to_string(count) + ')',
+              "nacre overrides lists them. Put them back with nacre online");
   }
 
   void check_descriptors() {

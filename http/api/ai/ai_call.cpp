@@ -94,7 +94,10 @@ ai::release_done later_ai(const http_call& c, ai_answer form) {
       return done_reply(speaks, done);
     return x->failed ? error_of(x->failed, make_error) : value_reply(speaks, x->json);
   });
-  return [x, answer, form](const ai::error& failed, const std::string& id) {
+  return [x, answer, form, has_condition = !c.if_version().empty()](const ai::error& failed,
+                                                                    const std::string& id) {
+    if (has_condition && failed.code == result_code::resource_conflict)
+      return complete(answer, {ec::version_conflict, failed.text});
     x->failed = failed;
     x->json = form == ai_answer::json ? id : json_string(form == ai_answer::id ? id : "ok");
     complete(answer);

@@ -60,7 +60,8 @@ std::optional<reply> store_mcp(http_call& c) {
                     .endpoint = ai_json(c, "endpointSpecification"),
                     .becomes_latest = is_new || !equals_ignore_case(c.optional("latest"), "false"),
                     .by = ai_author(c),
-                    .expected_md5 = std::string(is_new ? "" : c.request.cas_md5)};
+                    .expected_md5 =
+                      std::string(is_new ? "" : c.optional("ifVersion", c.request.cas_md5))};
   if (x.specification.empty())
     c.refuse(result_code::parameter_missing,
              "Required parameter 'serverSpecification' type String is not present");
@@ -72,7 +73,7 @@ std::optional<reply> store_mcp(http_call& c) {
 std::optional<reply> remove_mcp(http_call& c) {
   require_mcp(c);
   ai::remove_mcp_server(c.env.context, named_mcp(c), std::string(c.optional("version")),
-                        ai_author(c), later_ai(c));
+                        ai_author(c), later_ai(c), c.if_version());
   return std::nullopt;
 }
 

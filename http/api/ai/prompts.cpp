@@ -137,7 +137,8 @@ std::optional<reply> create_prompt_draft(http_call& c) {
 
 std::optional<reply> publish_prompt(http_call& c) {
   auto add = prompt_version_adder(c, c.form_text("version"), ai::version_state::online);
-  return edit_resource(c, [add](ai::resource_change& x) {
+  return edit_resource(c, [add, seen = c.if_version()](ai::resource_change& x) {
+    x.require_label(ai::latest_label, seen);
     x.publish(add(x), true);
     return "true";
   });
@@ -150,21 +151,6 @@ std::optional<reply> replace_prompt_draft(http_call& c) {
       draft.message = message.value_or(draft.message);
       return ok_json;
     });
-}
-
-std::optional<reply> set_prompt_label(http_call& c) {
-  return edit_resource(
-    c, [label = c.form_text("label"), version = c.form_text("version")](ai::resource_change& x) {
-      x.set_label(label, version);
-      return "true";
-    });
-}
-
-std::optional<reply> remove_prompt_label(http_call& c) {
-  return edit_resource(c, [label = c.form_text("label")](ai::resource_change& x) {
-    x.edit().labels.erase(label);
-    return "true";
-  });
 }
 
 std::optional<reply> describe_prompt(http_call& c) {
@@ -194,8 +180,6 @@ std::vector<api_call> prompt_calls() {
      {post, "", publish_prompt, "Adds a version of {}, and makes it the latest"},
      {post, "/draft", create_prompt_draft, "Adds a draft of {}"},
      {put, "/draft", replace_prompt_draft, "Replaces the draft of {}"},
-     {put, "/label", set_prompt_label, "Sets one label of {}"},
-     {del, "/label", remove_prompt_label, "Removes one label of {}"},
      {put, "/description", describe_prompt, "Replaces the description of {}"},
      {put, "/metadata", describe_prompt, "Replaces the description and the tags of {}"}});
   calls.insert(calls.begin(),

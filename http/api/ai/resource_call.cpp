@@ -35,11 +35,12 @@ std::optional<reply> submit_resource(http_call& c) {
 
 template <void (ai::resource_change::*Publish)(const std::string&, bool)>
 std::optional<reply> publish_version(http_call& c) {
-  return edit_resource(
-    c, [version = c.form_text("version"), is_latest = updates_latest(c)](ai::resource_change& x) {
-      (x.*Publish)(version, is_latest);
-      return ok_json;
-    });
+  return edit_resource(c, [version = c.form_text("version"), is_latest = updates_latest(c),
+                           seen = c.if_version()](ai::resource_change& x) {
+    x.require_label(ai::latest_label, seen);
+    (x.*Publish)(version, is_latest);
+    return ok_json;
+  });
 }
 
 template <bool IsOnline>
@@ -67,6 +68,19 @@ std::optional<reply> replace_labels(http_call& c) {
   return edit_resource(c, [labels](ai::resource_change& x) {
     x.replace_labels(labels);
     return ok_json;
+  });
+}
+
+std::optional<reply> change_label(http_call& c) {
+  auto label = c.form_text("label");
+  auto version = c.request.method == http_method::put ? c.form_text("version") : "";
+  return edit_resource(c, [label, version, seen = c.if_version()](ai::resource_change& x) {
+    x.require_label(label, seen);
+    if (version.empty())
+      x.edit().labels.erase(label);
+    else
+      x.set_label(label, version);
+    return "true";
   });
 }
 
@@ -207,6 +221,8 @@ std::vector<api_call> resource_calls(ai::resource_kind kind, std::vector<resourc
       "Makes an online version of {} the latest"},
      {post, "/online", switch_resource<true>, "Shows {}, or one of its versions, to clients again"},
      {post, "/offline", switch_resource<false>, "Hides {}, or one of its versions, from clients"},
+     {put, "/label", change_label, "Sets one label of {}"},
+     {del, "/label", change_label, "Removes one label of {}"},
      {put, "/labels", replace_labels, "Replaces the labels of {}"},
      {put, "/biz-tags", replace_biz_tags, "Replaces the tags of {}"},
      {del, "/draft", remove_resource_draft, "Deletes the draft of {}"},

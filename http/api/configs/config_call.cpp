@@ -6,6 +6,7 @@
 #include "actors/changes/change_series.hpp"
 #include "actors/configs/checked_publish.hpp"
 #include "http/api/admin_call.hpp"
+#include "http/api/configs/review_call.hpp"
 #include "http/api/spring_parameters.hpp"
 #include "protocol/ai/resource.hpp"
 #include "protocol/configs/config_rules.hpp"
@@ -192,12 +193,18 @@ change_renderer with_warning(std::shared_ptr<const std::string> text, change_ren
   };
 }
 
+reply change_number_reply(const outcome& result) {
+  if (!result.ok())
+    return review_error(result);
+  return json_reply("{\"change\":" + (result.text.empty() ? "null" : result.text) + '}');
+}
+
 void send_publish(const http_call& c, replicated::command x, change_renderer render) {
   // Nacos' calls must not refuse a parameter that Nacos ignores.
   bool is_forced = c.row->style == api_style::own ? read_flag(c, "force")
                                                   : equals_ignore_case(c.optional("force"), "true");
   auto warning = std::make_shared<std::string>();
-  propose change{std::move(x), c.asked_by(), c.later(with_warning(warning, std::move(render)))};
+  auto change = c.proposal_of(std::move(x), c.later(with_warning(warning, std::move(render))));
   send_checked(c.env, {std::move(change), c.request.remote_ip, is_forced, std::move(warning)});
 }
 
@@ -247,6 +254,26 @@ configs::publish_fields proposed_version(const http_call& c) {
   return x;
 }
 
+config_key required_own_config(const http_call& c) {
+  auto key = named_config(c);
+  auto wrong = check_config_names(key.namespace_id, key.group, key.data_id, {.enabled = false});
+  if (auto complaint = wrong ? wrong : check_config_key(key))
+    refuse_parameter(*complaint);
+  return key;
+}
+
+configs::publish proposed_publish(const http_call& c, configs::publish_fields x) {
+  // Ignoring these would give a version for some clients to all of them.
+  if (!c.first_of({"grayName", "grayRuleExp", "grayMatchRuleExp"}, "").empty())
+    refuse_parameter("this call selects clients with the parameter betaIps or tag, and not by "
+                     "grayName or their labels");
+  if (!c.request.beta_ips.empty() && c.request.beta_ips != c.optional("betaIps"))
+    refuse_parameter("this call needs betaIps as a parameter, not as a header");
+  x.beta_ips = c.optional("betaIps");
+  x.tag = c.optional("tag");
+  return required_own_publish(c, std::move(x));
+}
+
 configs::remove removal_of_caller(const http_call& c, config_key key, std::string_view gray) {
   return configs::make_removal(std::move(key), gray, author_of(c), c.source_ip());
 }
@@ -283,14 +310,15 @@ void refuse_unreviewed(const http_call& c, const std::vector<configs::change>& c
 }
 
 void send_changes(http_call& c, std::vector<configs::change> changes,
-                  std::function<void(const std::vector<outcome>&)> at_end, bool stops_at_conflict) {
+                  std::function<void(const std::vector<outcome>&)> at_end, bool stops_at_conflict,
+                  std::vector<std::string> if_versions) {
   refuse_unreviewed(c, changes);
   std::vector<replicated::command> commands;
   commands.reserve(changes.size());
   for (auto& x : changes)
     commands.emplace_back(replicated::change_config{std::move(x)});
   send_series(c.env.context, c.asked_by(), std::move(commands), std::move(at_end),
-              stops_at_conflict);
+              stops_at_conflict, std::move(if_versions));
 }
 
 } // namespace nacre

@@ -30,6 +30,9 @@ config_key all_in_target(const http_call& c);
 /// The configuration that the request names. Refuses missing and invalid parts.
 config_key required_config(const http_call& c);
 
+/// The same with the errors of nacre's own calls, and also for names that Nacos' check refuses.
+config_key required_own_config(const http_call& c);
+
 /// Refuses names that Nacos' parameter check doesn't allow.
 void check_names_of(const http_call& c, const config_key& x);
 
@@ -124,6 +127,9 @@ configs::publish required_publish(const http_call& c, configs::publish_fields x)
 /// The same with the errors of nacre's own calls.
 configs::publish required_own_publish(const http_call& c, configs::publish_fields x);
 
+/// The same for the clients that the parameter `betaIps` or `tag` selects.
+configs::publish proposed_publish(const http_call& c, configs::publish_fields x);
+
 /// Removes one gray version, or the whole configuration.
 configs::remove removal_of_caller(const http_call& c, config_key key, std::string_view gray);
 
@@ -135,7 +141,10 @@ using change_renderer = std::function<reply(const outcome&)>;
 /// Adds the header `Nacre-Warning` to a successful answer, unless the text is empty by then.
 change_renderer with_warning(std::shared_ptr<const std::string> text, change_renderer render);
 
-/// Proposes a publish or a draft of one, after the check of its syntax.
+/// Answers with the number of the change in the history.
+reply change_number_reply(const outcome& result);
+
+/// Proposes a publish, a draft of one, or a promotion, after the check of its syntax.
 void send_publish(const http_call& c, replicated::command x, change_renderer render);
 
 /// Makes a removal. With the header `casMd5`, only if the version still has this md5.
@@ -148,6 +157,6 @@ void refuse_unreviewed(const http_call& c, const std::vector<configs::change>& c
 /// review.
 void send_changes(http_call& c, std::vector<configs::change> changes,
                   std::function<void(const std::vector<outcome>&)> at_end,
-                  bool stops_at_conflict = false);
+                  bool stops_at_conflict = false, std::vector<std::string> if_versions = {});
 
 } // namespace nacre

@@ -1,4 +1,6 @@
 // The history of configurations (Nacos `HistoryController`).
+#include <set>
+
 #include "actors/configs/checked_publish.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
@@ -178,6 +180,8 @@ std::optional<reply> compare_versions(http_call& c) {
       .field(start + "Md5", version.md5)
       .field(start + "EncryptedDataKey", version.encrypted_key)
       .field(more, version ? more_text(version) : "");
+    if (c.wants_version())
+      out.field(start + "AppName", version.detail("appName"));
   };
   write_or_null(out, "message", x->after.detail(message_detail));
   write("original", "originalExtInfo", x->before);
@@ -196,23 +200,26 @@ config_event required_change(http_call& c) {
   return std::move(*x);
 }
 
-reply restored_reply(const outcome& result) {
-  if (result.code == ec::config_conflict)
-    return own_error(409, result.text);
-  return result.ok() ? json_reply("true") : report_or_error(result);
+change_renderer restored_reply(const http_call& c) {
+  if (!c.if_version().empty())
+    return change_number_reply;
+  return [](const outcome& result) {
+    return result.ok() ? json_reply("true") : report_or_error(result);
+  };
 }
 
-/// Publishes the version from before or after the change `x` again, with these details.
-std::optional<reply> publish_again(http_call& c, const config_event& x,
-                                   const config_version& version, config_details details) {
+/// The publish of the version from before or after the change `x`.
+configs::publish publish_of(const http_call& c, const config_event& x,
+                            const config_version& version) {
   auto content = read_content(c.context(), version);
   if (!content)
-    return report_or_error({ec::unavailable, "the content is no longer in the history"});
+    throw refusal{own_error(503, "the content is no longer in the history")};
   configs::publish_fields again{.key = x.key,
                                 .content = *content,
                                 .expected_md5 = std::string(c.request.cas_md5),
                                 .encrypted_key = version.encrypted_key,
-                                .details = std::move(details),
+                                .details = x.gray.empty() ? with_all_details(version.details)
+                                                          : version.details,
                                 .is_stored = true};
   take_message(c, again.details);
   if (auto rule = version.detail(rule_detail); !rule.empty()) {
@@ -220,33 +227,34 @@ std::optional<reply> publish_again(http_call& c, const config_event& x,
   } else if (x.gray == beta_name) {
     auto entry = c.context().configs.table.find(x.key);
     auto* beta = entry ? entry->gray(beta_name) : nullptr;
-    again.beta_ips = beta ? beta->clients : c.request.beta_ips;
+    again.beta_ips = c.optional("betaIps", beta ? beta->clients : c.request.beta_ips);
     if (again.beta_ips.empty())
-      return report_or_error(
-        {ec::illegal_value,
-         "the history lacks the clients of beta versions: add a header betaIps"});
+      refuse_parameter("the history lacks the clients of beta versions: add a header betaIps");
   } else if (!x.gray.empty()) {
     again.tag = x.gray.substr(tag_prefix.size());
   }
-  auto change = required_own_publish(c, std::move(again));
+  return required_own_publish(c, std::move(again));
+}
+
+std::optional<reply> publish_again(http_call& c, const config_event& x,
+                                   const config_version& version) {
+  auto change = publish_of(c, x, version);
   auto& node = c.context();
   auto rollout = effect_on_rollout(node, change, node.configs.table.find(x.key).get(), true);
   if (rollout.stays_open) // the clients would not go back
     return own_error(409, rollout.warning);
   auto warning = std::make_shared<std::string>(std::move(rollout.warning));
-  send_change(node, {.what = replicated::change_config{std::move(change)},
-                     .by = c.asked_by(),
-                     .answer = c.later(with_warning(std::move(warning), restored_reply)),
-                     .wants_new_rules = rollout.needs_new_rules});
-  return std::nullopt;
+  rollout.mark(change);
+  return c.change(replicated::change_config{std::move(change)},
+                  c.later(with_warning(std::move(warning), restored_reply(c))));
 }
 
 /// Restores the content from before a change.
 std::optional<reply> roll_back(http_call& c) {
   auto x = required_change(c);
   if (x.before)
-    return publish_again(c, x, x.before, x.before.details);
-  send_removal(c, removal_of_caller(c, x.key, x.gray), c.later(restored_reply));
+    return publish_again(c, x, x.before);
+  send_removal(c, removal_of_caller(c, x.key, x.gray), c.later(restored_reply(c)));
   return std::nullopt;
 }
 
@@ -258,7 +266,31 @@ std::optional<reply> restore(http_call& c) {
                                                  + x.key.data_id
                                                  + ", so there is nothing to restore from it. "
                                                    "Restore an earlier change"});
-  return publish_again(c, x, x.after, with_all_details(x.after.details));
+  return publish_again(c, x, x.after);
+}
+
+/// Takes back all events of one command. They have consecutive numbers, and the same time.
+std::optional<reply> undo_change(http_call& c) {
+  if (c.if_version().empty())
+    refuse_parameter("this needs ifVersion: the header Nacre-Version of the change");
+  auto last = find_event(c, "change");
+  if (!last)
+    return own_error(404, "there is no such change");
+  replicated::change_release back;
+  std::set<std::string> versions;
+  visible_history all(c.context());
+  for (auto x = last;
+       x && x->key == last->key && x->at_ms == last->at_ms && versions.insert(x->gray).second;
+       x = all.event(x->number - 1))
+    if (x->gray == rollout_name)
+      continue;
+    else if (x->before)
+      back.configs.emplace_back(publish_of(c, *x, x->before));
+    else // first, because removing the formal version removes the gray ones too
+      back.configs.emplace(back.configs.begin(), removal_of_caller(c, x->key, x->gray));
+  if (back.configs.empty())
+    refuse_parameter(no_rollback_of_rollouts);
+  return c.change(std::move(back), c.later(change_number_reply));
 }
 
 /// The configurations of a namespace, without contents.
@@ -284,7 +316,7 @@ std::vector<api_call> config_history_calls() {
   using enum api_style;
   constexpr auto one = uncached(named_config);
   constexpr auto all = uncached(all_in_namespace);
-  constexpr call_details change{.config = named_config};
+  constexpr call_details change{.config = named_config, .is_confirmed = true};
   constexpr auto list = "Lists changes of a configuration";
   constexpr auto show = "Shows a change of a configuration";
   constexpr auto compare = "Shows the versions before and after a change";
@@ -333,7 +365,9 @@ std::vector<api_call> config_history_calls() {
     {post, "/nacre/admin/configs/restore", main_api, restore, own, needs_config, cost::batch,
      "Restores the content and the details that a change stored", change},
     {post, "/nacre/admin/configs/rollback", main_api, roll_back, own, needs_config, cost::batch,
-     "Restores the content from before a change", change},
+     "Restores the content and the details from before a change", change},
+    {post, "/nacre/admin/configs/undo", main_api, undo_change, own, needs_config, cost::batch,
+     "Takes back all that one change did, unless there has been another one", change},
   };
 }
 

@@ -13,6 +13,7 @@
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/configs/content_search.hpp"
 #include "protocol/text/text.hpp"
+#include "protocol/wire/record_version.hpp"
 
 namespace nacre {
 
@@ -80,6 +81,7 @@ void write_overview(json_writer& out, const config_entry& x,
     .field("type", (x.formal ? x.formal : last).type())
     .field("description", x.formal.detail("desc"));
   write_or_null(out, "md5", x.formal.md5);
+  write_or_null(out, "version", version_of(x, {}));
   if (x.formal)
     out.field("bytes", x.formal.bytes);
   else
@@ -90,6 +92,7 @@ void write_overview(json_writer& out, const config_entry& x,
   for (auto& gray : x.grays) {
     out.begin_object()
       .field("name", gray.name)
+      .field("version", version_of(x, gray.name))
       .field("clients", shortened(gray.clients, clients_bytes_max));
     if (!gray.rule().empty())
       out.field("rule", shortened(gray.rule(), clients_bytes_max));

@@ -22,6 +22,7 @@
 #include "protocol/text/file_text.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
+#include "protocol/wire/record_version.hpp"
 
 namespace nacre {
 
@@ -60,15 +61,19 @@ bool has_namespace(const http_call& c, const std::string& id) {
 
 /// The planned changes of an import or a clone.
 struct transfer_plan {
-  /// With `add`, `replace`, or `keep` if the content is the same.
+  /// With `add`, `replace`, or `keep` if the content and the details are the same.
   std::vector<std::pair<config_key, std::string_view>> steps;
-  /// Changes with each content that would be written or replaced.
+  /// The version that each step replaces.
+  std::vector<std::string> versions;
+  /// Changes with each version that would be written or replaced.
   std::string digest;
 };
 
 /// The result of an import or a clone, with the configurations that were not written.
 struct transfer_report {
   std::vector<config_key> written;
+  /// Only with `ifVersion`: those that have changed, with what an undo needs.
+  std::vector<std::pair<config_key, outcome>> changed;
   /// With the reasons.
   std::vector<std::pair<config_key, std::string>> failed;
   std::vector<config_key> skipped;
@@ -99,6 +104,14 @@ struct transfer_report {
       for (auto& [key, action] : plan->steps) {
         write_key(key);
         out.field("action", action).end_object();
+      }
+      out.end_array();
+    }
+    if (!changed.empty()) {
+      out.key("changeData").begin_array();
+      for (auto& [key, result] : changed) {
+        write_key(key);
+        out.field("version", result.version).key("change").raw(result.text).end_object();
       }
       out.end_array();
     }
@@ -166,14 +179,15 @@ void add_results(transfer_report& report, existing policy, const std::vector<con
                  const std::vector<outcome>& results) {
   for (std::size_t i = 0; i < keys.size(); ++i) {
     bool has_result = i < results.size();
-    bool exists =
-      has_result && results[i].code == ec::config_conflict && policy != existing::overwrite;
+    bool exists = has_result && results[i].is_conflict() && policy != existing::overwrite;
     if (!has_result || (exists && policy == existing::skip))
       report.skipped.push_back(keys[i]);
     else if (results[i].ok())
       report.written.push_back(keys[i]);
     else
       report.failed.emplace_back(keys[i], exists ? it_exists : results[i].text);
+    if (has_result && results[i].ok() && !results[i].version.empty() && !results[i].text.empty())
+      report.changed.emplace_back(keys[i], results[i]);
   }
 }
 
@@ -201,11 +215,14 @@ transfer_plan pin_versions(const http_call& c, std::vector<configs::publish>& al
     bool is_new = x.expected_md5.empty();
     x.only_if =
       is_new ? configs::publish::condition::is_new : configs::publish::condition::same_md5;
-    // An md5 would let a caller test guesses of a content that they may not read.
+    // `keep` would let a caller test guesses of a content that they may not read.
     bool is_secret = !is_new && !may_access(c, x.key, access_action::read);
-    auto replaced = is_secret ? std::to_string(entry->formal.number) : x.expected_md5;
-    plan.steps.emplace_back(x.key, is_new ? "add" : md5 == replaced ? "keep" : "replace");
-    versions += x.key.group + '/' + x.key.data_id + ' ' + replaced + ' ' + md5 + '\n';
+    bool is_same = !is_secret && md5 == x.expected_md5 && !configs::changes_details(x, entry.get());
+    plan.steps.emplace_back(x.key, is_new ? "add" : is_same ? "keep" : "replace");
+    plan.versions.push_back(is_new ? std::string(no_version) : version_of(*entry, {}));
+    versions += x.key.group + '/' + x.key.data_id + ' ' + plan.versions.back() + ' ' + md5 + '\n';
+    for (auto& [name, value] : x.details)
+      versions.append(name).append("=").append(hex_md5(value));
   }
   plan.digest = hex_md5(versions);
   return plan;
@@ -220,10 +237,15 @@ std::optional<reply> publish_all(http_call& c, std::vector<configs::publish> all
     require_ai_permission(c, x.key);
   apply_policy(c, policy, all, report);
   bool is_preview = strict_flag(c, "preview");
+  constexpr auto outdated = "configurations have changed since the preview";
+  transfer_plan pinned;
   if (is_preview)
     report.plan = pin_versions(c, all);
-  else if (auto seen = c.optional("digest"); !seen.empty() && seen != pin_versions(c, all).digest)
-    c.refuse(result_code::resource_conflict, "configurations have changed since the preview", 409);
+  else if (auto seen = c.if_version();
+           !seen.empty() && seen != (pinned = pin_versions(c, all)).digest)
+    return conflict_reply(outdated);
+  else if (auto old = c.optional("digest"); !old.empty() && old != pin_versions(c, all).digest)
+    c.refuse(result_code::resource_conflict, outdated, 409);
 
   std::vector<configs::change> changes;
   std::vector<config_key> keys;
@@ -252,7 +274,8 @@ std::optional<reply> publish_all(http_call& c, std::vector<configs::publish> all
     *memory = {}; // before the caller can start its next transfer
     complete(answer, {ec::none, report.json()});
   };
-  send_changes(c, std::move(changes), std::move(at_end), policy == existing::abort);
+  send_changes(c, std::move(changes), std::move(at_end), policy == existing::abort,
+               std::move(pinned.versions));
   return std::nullopt;
 }
 

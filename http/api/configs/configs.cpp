@@ -13,6 +13,7 @@
 #include "http/server/filters.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/text/text.hpp"
+#include "protocol/wire/record_version.hpp"
 
 namespace nacre {
 
@@ -30,6 +31,11 @@ void write_details(json_writer& out, const http_call& c, const config_entry& ent
   if (!c.row->is_v3())
     for (auto name : {"use", "effect", "schema"})
       write_or_null(out, name, version.detail(name));
+  if (!c.wants_version())
+    return;
+  auto gray =
+    std::ranges::find(entry.grays, version.number, [](auto& x) { return x.version.number; });
+  out.field("version", version_of(entry, gray == entry.grays.end() ? "" : gray->name));
 }
 
 void write_content(json_writer& out, const http_call& c, const config_version& version) {

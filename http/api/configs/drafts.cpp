@@ -144,10 +144,7 @@ std::int64_t publish_time(const http_call& c, std::int64_t otherwise) {
 }
 
 configs::remove proposed_removal(const http_call& c) {
-  auto key = named_config(c);
-  auto wrong = check_config_names(key.namespace_id, key.group, key.data_id, {.enabled = false});
-  if (auto complaint = wrong ? wrong : check_config_key(key))
-    refuse_review(400, *complaint);
+  auto key = required_own_config(c);
   if (!c.optional("betaIps").empty() || read_flag(c, "beta"))
     refuse_review(
       400, "to remove the version for addresses, use grayName=beta instead of betaIps or beta");
@@ -163,16 +160,6 @@ configs::remove proposed_removal(const http_call& c) {
   return removal_of_caller(c, std::move(key), gray);
 }
 
-configs::publish proposed_publish(const http_call& c) {
-  if (!c.optional("grayName").empty())
-    refuse_review(400, "grayName is only for action=remove; a draft selects clients with the "
-                       "parameter betaIps or tag");
-  auto x = proposed_version(c);
-  x.beta_ips = c.optional("betaIps");
-  x.tag = c.optional("tag");
-  return required_own_publish(c, std::move(x));
-}
-
 proposal required_proposal(const http_call& c) {
   auto action = c.optional("action", "publish");
   if (action == "remove")
@@ -181,7 +168,7 @@ proposal required_proposal(const http_call& c) {
     return proposed_rollout(c, proposed_version(c));
   if (action != "publish")
     refuse_review(400, "action must be publish, rollout or remove");
-  return proposed_publish(c);
+  return proposed_publish(c, proposed_version(c));
 }
 
 // --- reading ---
@@ -249,9 +236,13 @@ std::optional<reply> change_draft(const http_call& c, reviews::change x) {
     return json_reply(out.end_object().take());
   };
   const auto* submitted = reviews::submitted_by(x);
-  if (!submitted || !std::holds_alternative<configs::publish>(*submitted))
-    return c.change(replicated::change_review{std::move(x)}, c.later(std::move(render)));
-  send_publish(c, replicated::change_review{std::move(x)}, std::move(render));
+  if (!submitted) // a draft's version is its digest, which an approval contains
+    send_change(c.context(), {replicated::change_review{std::move(x)}, c.asked_by(),
+                              c.later(std::move(render))});
+  else if (std::holds_alternative<configs::publish>(*submitted))
+    send_publish(c, replicated::change_review{std::move(x)}, std::move(render));
+  else
+    c.change(replicated::change_review{std::move(x)}, c.later(std::move(render)));
   return std::nullopt;
 }
 
@@ -272,7 +263,7 @@ std::optional<reply> submit_draft(http_call& c) {
 std::optional<reply> approve_draft(http_call& c) {
   auto user = required_user(c);
   auto draft = required_draft(c, access_action::write);
-  auto digest = shortened(c.optional("digest"), 64);
+  auto digest = shortened(c.first_of({"ifVersion", "digest"}, ""), 64);
   if (digest.empty())
     refuse_review(400, "digest is missing; GET /nacre/admin/drafts/comparison returns it");
   if (draft->at == config_draft::stage::pending && !reviews::is_second_person(*draft, user))

@@ -139,10 +139,13 @@ struct import_report {
 void carry_out(http_call& c, import_report report, transfer_memory memory) {
   std::vector<replicated::command> changes;
   std::vector<std::size_t> step_of_change;
+  std::vector<std::string> versions;
+  bool has_condition = !c.if_version().empty();
   for (std::size_t i = 0; i < report.steps.size(); ++i)
     for (auto& x : std::exchange(report.steps[i].changes, {})) {
       changes.push_back(std::move(x));
       step_of_change.push_back(i);
+      versions.push_back(has_condition ? report.steps[i].replaced_version : "");
     }
   auto origin = take_over_audit(c);
   auto at_end = [answer = c.later(report_or_error), node = c.env.context,
@@ -159,7 +162,8 @@ void carry_out(http_call& c, import_report report, transfer_memory memory) {
     *memory = {}; // before the caller can send its next part
     complete(answer, {ec::none, report.json()});
   };
-  send_series(c.env.context, c.asked_by(), std::move(changes), std::move(at_end));
+  send_series(c.env.context, c.asked_by(), std::move(changes), std::move(at_end), false,
+              std::move(versions));
 }
 
 std::optional<reply> import_call(http_call& c) {
@@ -175,8 +179,8 @@ std::optional<reply> import_call(http_call& c) {
     c.audit = audited::refusals;
     return json_reply(report.json());
   }
-  if (auto seen = c.optional("digest"); !seen.empty() && seen != report.digest())
-    return own_error(409, "somebody has changed the data since the preview");
+  if (auto seen = c.first_of({"ifVersion", "digest"}, ""); !seen.empty() && seen != report.digest())
+    return conflict_reply("somebody has changed the data since the preview");
   carry_out(c, std::move(report), std::move(memory));
   return std::nullopt;
 }

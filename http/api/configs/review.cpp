@@ -6,6 +6,7 @@
 #include "http/api/configs/review_call.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/text/text.hpp"
+#include "protocol/wire/record_version.hpp"
 
 namespace nacre {
 
@@ -33,7 +34,7 @@ std::optional<reply> list_reviews(http_call& c) {
     auto users = policy.exempt_users;
     if (c.caller && !c.caller->is_admin)
       std::erase_if(users, [&](auto& name) { return name != c.caller->name; });
-    out.begin_object().field("namespaceId", id);
+    out.begin_object().field("namespaceId", id).field("version", version_of(policy));
     write_texts(out, "exemptUsers", users);
     write_texts(out, "exemptGroups", policy.exempt_groups);
     out.end_object();

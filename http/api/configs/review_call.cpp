@@ -28,14 +28,7 @@ access_view::user required_user(const http_call& c) {
 }
 
 reply review_error(const outcome& failed) {
-  switch (failed.code) {
-    case ec::config_conflict:
-      return own_error(409, failed.text);
-    case ec::limit_reached:
-      return own_error(503, failed.text);
-    default:
-      return report_or_error(failed);
-  }
+  return failed.code == ec::limit_reached ? own_error(503, failed.text) : report_or_error(failed);
 }
 
 } // namespace nacre

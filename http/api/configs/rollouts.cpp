@@ -86,17 +86,14 @@ std::optional<reply> start_rollout_call(http_call& c) {
 /// The open rollout that a step names, and its caller.
 struct named_rollout {
   explicit named_rollout(const http_call& c)
-    : key(named_config(c)), user(author_of(c)), ip(c.source_ip()) {
-    auto wrong = check_config_names(key.namespace_id, key.group, key.data_id, {.enabled = false});
-    if (auto complaint = wrong ? wrong : check_config_key(key))
-      refuse_parameter(*complaint);
+    : key(required_own_config(c)), user(author_of(c)), ip(c.source_ip()) {
     auto number = parse_int64(c.optional("id"));
     if (!number || *number <= 0)
       refuse_parameter("id must be the number of a rollout");
     id = static_cast<std::uint64_t>(*number);
     entry = c.context().configs.table.find(key);
     if (!entry || !entry->rollout(id))
-      throw refusal{own_error(409, configs::not_open_text(id))};
+      throw refusal{conflict_reply(configs::not_open_text(id))};
   }
 
   std::optional<reply> send(const http_call& c, configs::change step) const {
@@ -158,7 +155,7 @@ configs::publish proposed_rollout(const http_call& c, configs::publish_fields x)
   start.gray = rollout_name;
   auto entry = c.context().configs.table.find(start.key);
   if (auto why = configs::hindrance_to_rollout(start, entry.get()); !why.empty())
-    throw refusal{own_error(409, why)};
+    throw refusal{conflict_reply(why)};
   return start;
 }
 

@@ -1,6 +1,7 @@
 #include "http/api/inspect/instance_states.hpp"
 
 #include "protocol/model/instance_address.hpp"
+#include "protocol/model/override_change.hpp"
 
 namespace nacre {
 
@@ -13,18 +14,21 @@ std::string_view instance_state::name() const {
 }
 
 std::string instance_state::why() const {
-  auto who = [this](bool by_operator) {
-    if (!by_operator)
-      return std::string("the client registered it like this");
-    return "set by " + changed->set_by + (changed->reason.empty() ? "" : ": " + changed->reason);
+  auto who = [this](override_part::kind what, bool by_operator) {
+    std::string text;
+    for (auto& x : parts_of(by_operator ? changed : nullptr))
+      if (x.what == what)
+        text += (text.empty() ? "set by " : "; set by ") + x.set_by
+                + (x.reason.empty() ? "" : ": " + x.reason);
+    return text.empty() ? "the client registered it like this" : text;
   };
   if (!effective.enabled)
-    return who(changed != nullptr && reported.enabled);
+    return who(override_part::kind::offline, reported.enabled);
   if (!shown_healthy)
     return reported.ephemeral ? "its heartbeats have stopped" : "its health checks fail";
   if (effective.weight <= 0)
     return "consumers don't call instances with weight 0; "
-           + who(changed != nullptr && reported.weight > 0);
+           + who(override_part::kind::weight, reported.weight > 0);
   if (is_avoided)
     return "this site is evacuated, so callers get the instances of other sites";
   if (!effective.healthy)

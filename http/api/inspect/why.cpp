@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "actors/cluster/cluster_context.hpp"
+#include "actors/naming/override_json.hpp"
 #include "actors/surveys/history_survey.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
@@ -10,6 +11,7 @@
 #include "http/api/sites/service_sites.hpp"
 #include "protocol/nacos/model_json.hpp"
 #include "protocol/text/text.hpp"
+#include "protocol/wire/record_version.hpp"
 
 namespace nacre {
 
@@ -41,14 +43,6 @@ void write_values(json_writer& out, const instance& x, bool healthy) {
   out.end_object();
 }
 
-void write_override(json_writer& out, const instance_override& x) {
-  out.begin_object().field("enabled", x.enabled).field("weight", x.weight).key("metadata");
-  write(out, x.metadata);
-  out.field("setBy", x.set_by).field("setAt", x.set_ms).field("reason", x.reason);
-  x.until_ms == 0 ? out.null_field("until") : out.field("until", x.until_ms);
-  out.end_object();
-}
-
 void write_state(json_writer& out, const node_context& node, const service_ref& service,
                  const instance_state& x) {
   auto& client = x.published_by.lease->client;
@@ -63,8 +57,14 @@ void write_state(json_writer& out, const node_context& node, const service_ref& 
     .field("why", x.why())
     .key("reported");
   write_values(out, x.reported, x.reported.healthy);
-  out.key("override");
-  x.changed ? write_override(out, *x.changed) : (void)out.null();
+  if (!x.reported.ephemeral)
+    out.field("version", version_of(x.reported));
+  if (x.changed) {
+    write_override(out.key("override").begin_object(), *x.changed);
+    out.end_object();
+  } else {
+    out.null_field("override");
+  }
   out.key("consumers");
   x.effective.enabled && !x.is_avoided ? write_values(out, x.effective, x.shown_healthy)
                                        : (void)out.null();

@@ -42,121 +42,226 @@ selection_result select_reliable(service_view& x) {
   return x.select_for_callers({});
 }
 
-class planner {
-public:
-  planner(const service_view& service, const override_wish& wish)
-    : service_(service),
-      wish_(wish),
-      next_(service.overrides ? *service.overrides : override_table()) {}
+using kind = override_part::kind;
+using part_list = std::vector<override_part>;
 
-  override_plan plan(const std::vector<client_id>& doubted) {
-    if (wish_.removes)
-      remove_overrides();
-    else
-      set_overrides();
-    plan_.service = service_.key;
-    plan_.terms = wish_.terms;
-    plan_.earlier = service_.overrides;
-    if (!plan_.empty())
-      compare(doubted);
-    return std::move(plan_);
-  }
+/// Callers choose the reasons.
+constexpr std::ptrdiff_t offline_parts_max = 16;
 
-private:
-  void remove_overrides() {
-    for (auto& [id, x] : next_)
-      if (is_meant(id, wish_))
-        plan_.removals.push_back(id);
-    for (auto& id : plan_.removals)
-      next_.erase(id);
-    plan_.found = !plan_.removals.empty();
-  }
+std::ptrdiff_t count_offline(const part_list& x) {
+  return std::ranges::count(x, kind::offline, &override_part::what);
+}
 
-  void set_overrides() {
-    std::set<std::string> present;
-    service_.publications.for_each([&](const publication_ptr& x) {
-      for (auto& one : x->instances)
-        if (auto id = one.metadata_id(); is_meant(id, wish_)) {
-          present.insert(id);
-          change(std::move(id), &one);
-        }
-    });
-    if (service_.overrides)
-      for (auto& [id, x] : *service_.overrides)
-        if (is_meant(id, wish_) && !present.contains(id) && changes_while_absent(*x))
-          change(id, nullptr);
-  }
+/// Null if `all` has no part that `x` would replace.
+const override_part* counterpart(const part_list& all, const override_part& x) {
+  auto found = std::ranges::find_if(all, [&](auto& one) { return x.replaces(one); });
+  return found == all.end() ? nullptr : &*found;
+}
 
-  /// Without its end, the override of an absent instance expires soon, which is the same as
-  /// `enabled=true`. A hold belongs to its bridge.
-  bool changes_while_absent(const instance_override& x) const {
-    bool loses_end = x.until_ms != 0 && wish_.terms.until_ms == 0;
-    return !is_hold(x) && (!loses_end || wish_.enabled == true);
-  }
+/// A part that a wish has set again is another one, so that previews go on listing its instance.
+bool is_same_part(const override_part& a, const override_part& b) {
+  return a.set_ms == b.set_ms && a.how == b.how && version_of(a) == version_of(b);
+}
 
-  /// @param published null if only the override of the instance is left
-  void change(std::string id, const instance* published) {
-    plan_.found = true;
-    auto known = next_.find(id);
-    override_ptr now = known == next_.end() ? nullptr : known->second;
-    bool was_overridden = now != nullptr;
-    // A change of one field stores all of this if the instance has no override yet.
-    instance_override content{wish_.weight.value_or(now ? now->weight : published->weight),
-                              wish_.enabled.value_or(now ? now->enabled : published->enabled),
-                              wish_.metadata.value_or(metadata_map{})};
-    override_changes maker("", 0, wish_.terms);
-    std::vector<override_change> steps;
-    auto step = [&](bool given, override_change::kind field) {
-      if (!given)
-        return;
-      steps.push_back({id, content, field});
-      now = maker.apply(steps.back(), now);
-    };
-    step(wish_.weight.has_value(), override_change::kind::set_weight);
-    step(wish_.enabled.has_value(), override_change::kind::set_enabled);
-    step(wish_.metadata.has_value(), override_change::kind::set_metadata);
-    // A client that has disabled itself may enable itself again.
-    bool keeps_offline = !now->enabled && (was_overridden || wish_.enabled.has_value());
-    if (published && !keeps_offline && same_instance(with_override(*published, *now), *published)) {
-      if (next_.erase(id) > 0)
-        plan_.removals.push_back(std::move(id));
-      return;
-    }
-    if (auto& earlier = next_[id]; earlier && wish_.terms.until_ms == 0)
-      plan_.removed_end_ms = std::max(plan_.removed_end_ms, earlier->until_ms);
-    if (!now->enabled && !wish_.enabled.has_value())
-      plan_.stays_offline = true;
-    next_[id] = now;
-    std::move(steps.begin(), steps.end(), std::back_inserter(plan_.changes));
-  }
+/// Whether the instance is the same without this part.
+bool is_needless(const override_part& x, const instance& published) {
+  return (x.what == kind::online && published.enabled)
+         || (x.what == kind::weight && x.weight == published.weight)
+         || (x.what == kind::metadata && x.metadata.empty());
+}
 
-  void compare(const std::vector<client_id>& doubted) {
-    service_view view(service_);
-    auto before = select_reliable(view);
-    view.overrides = std::make_shared<const override_table>(std::move(next_));
-    for (auto& client : doubted)
-      view.publications = view.publications.without(client);
-    auto selected = select_reliable(view);
-    auto* count = count_usable(before) > 0 ? count_usable : count_called;
-    plan_.available_before = count(before);
-    plan_.available_after = count(selected);
-    plan_.usable_after = count_usable(selected);
-    plan_.protect_threshold = service_.protect_threshold();
-    plan_.reaches_protection = selected.reaches_protection;
-    plan_.subscribers = service_.subscribers.size();
-  }
-
-  const service_view& service_;
-  const override_wish& wish_;
-  override_table next_;
-  override_plan plan_;
-};
+std::vector<undo_step> way_back(const std::string& id, const part_list& before,
+                                const part_list& after) {
+  std::vector<undo_step> steps;
+  for (const auto& x : after)
+    if (const auto* old = counterpart(before, x); !old || version_of(*old) != version_of(x))
+      steps.push_back({{id, old ? *old : x, old == nullptr}, version_of(x)});
+  for (const auto& old : before)
+    if (!counterpart(after, old))
+      steps.push_back({{id, old}, std::string(no_version)});
+  return steps;
+}
 
 } // namespace
 
-override_plan plan_overrides(const service_view& service, const override_wish& wish,
-                             const std::vector<client_id>& doubted) {
-  return planner(service, wish).plan(doubted);
+version_set override_planner::add(const override_wish& wish) {
+  version_set versions;
+  std::set<std::string> present;
+  service_->publications.for_each([&](const publication_ptr& x) {
+    for (auto& one : x->instances)
+      if (auto id = one.metadata_id();
+          is_meant(id, wish) && (!wish.removes || service_->override_of(one))) {
+        present.insert(id);
+        change(id, &one, wish, versions);
+      }
+  });
+  if (service_->overrides)
+    for (auto& [id, x] : *service_->overrides) // a hold belongs to its bridge
+      if (is_meant(id, wish) && !present.contains(id) && (wish.removes || !is_hold(*x)))
+        change(id, nullptr, wish, versions);
+  return versions;
+}
+
+void override_planner::change(const std::string& id, const instance* published,
+                              const override_wish& wish, version_set& versions) {
+  plan_.found = true;
+  const auto* known = override_in(service_->overrides, id);
+  auto before = parts_of(known);
+  auto& x = edits_.try_emplace(id, edited{published, before}).first->second;
+  x.asks_for_state = x.asks_for_state || wish.enabled.has_value();
+  auto remove_if = [&](auto is_replaced) {
+    std::erase_if(x.parts, is_replaced);
+    for (auto& one : before)
+      versions.add(version_of(one), is_replaced(one));
+  };
+  override_part part{.how =
+                       wish.releases ? override_part::mode::releasing : override_part::mode::own,
+                     .weight = wish.weight.value_or(published ? published->weight : known->weight),
+                     .set_by = origin_.by,
+                     .set_ms = std::max(origin_.at_ms, known ? known->set_ms + 1 : 0),
+                     .reason = wish.terms.reason,
+                     .until_ms = wish.terms.until_ms};
+  auto put = [&](kind what) {
+    part.what = what;
+    part.metadata =
+      what == kind::metadata ? wish.metadata.value_or(metadata_map()) : metadata_map();
+    remove_if([&](auto& one) { return part.replaces(one); });
+    // An instance that is away will most likely return enabled.
+    if (wish.removes
+        || (published ? is_needless(part, *published)
+                      : what != kind::weight && is_needless(part, instance())))
+      return;
+    if (const auto* old = counterpart(before, part); old && part.until_ms == 0)
+      plan_.removed_end_ms = std::max(plan_.removed_end_ms, old->until_ms);
+    x.parts.push_back(part);
+  };
+  if (wish.part)
+    return put(*wish.part);
+  if (wish.removes || wish.enabled == true)
+    remove_if([&](auto& one) { return wish.removes || one.what == kind::offline; });
+  if (wish.enabled)
+    put(*wish.enabled ? kind::online : kind::offline);
+  if (wish.weight)
+    put(kind::weight);
+  if (wish.metadata)
+    put(kind::metadata);
+}
+
+override_ptr override_planner::store_parts(const std::string& id, const edited& x) {
+  if (count_offline(x.parts) > offline_parts_max)
+    plan_.refusal = {ec::illegal_value, "an instance can be offline for at most "
+                                          + std::to_string(offline_parts_max) + " reasons"};
+  if (plan_.commands.empty())
+    plan_.commands.emplace_back(replicated::change_parts{replicated::name_of(*service_->key), {}});
+  auto& changes = std::get<replicated::change_parts>(plan_.commands.front()).changes;
+  auto before = parts_of(override_in(service_->overrides, id));
+  for (auto& old : before)
+    if (const auto* next = counterpart(x.parts, old); !next || !is_same_part(*next, old)) {
+      plan_.versions.add(version_of(old));
+      changes.push_back({id, old, true});
+    }
+  for (const auto& next : x.parts)
+    if (const auto* old = counterpart(before, next); !old || !is_same_part(next, *old))
+      changes.push_back({id, next});
+  return override_of_parts(x.parts);
+}
+
+/// For 0.2.0, where an override has one reason and one end, and pins the weight and the state.
+override_ptr override_planner::store_whole(const std::string& id, const edited& x) {
+  auto service = replicated::name_of(*service_->key);
+  const auto* known = override_in(service_->overrides, id);
+  auto& commands = plan_.commands;
+  if (x.parts.empty()) {
+    // Each command copies all overrides of its service, so instances share commands.
+    if (commands.empty() || !std::holds_alternative<replicated::expire_overrides>(commands.back()))
+      commands.emplace_back(replicated::expire_overrides{service, {}});
+    std::get<replicated::expire_overrides>(commands.back()).marks.push_back({id, known->set_ms});
+    return nullptr;
+  }
+  const auto& lead = *std::ranges::max_element(x.parts, {}, [](auto& one) {
+    return std::tuple(one.how == override_part::mode::releasing, one.what == kind::offline,
+                      one.how != override_part::mode::pinned);
+  });
+  if (lead.how != override_part::mode::releasing
+      && (count_offline(x.parts) > 1 || std::ranges::any_of(x.parts, [&](auto& one) {
+            return one.until_ms != lead.until_ms;
+          })))
+    plan_.refusal = {
+      ec::unavailable,
+      "this has to wait until all nodes are upgraded: " + id
+        + " has an override with another reason or end, and 0.2.0 can keep only one"};
+  auto parts = override_of_parts(x.parts);
+  auto shown = with_override(x.published ? *x.published : instance(), *parts);
+  instance_override next{x.published ? shown.weight : parts->weight,
+                         shown.enabled,
+                         parts->metadata,
+                         origin_.by,
+                         origin_.at_ms,
+                         lead.reason,
+                         lead.until_ms};
+  override_terms terms{lead.reason, lead.until_ms};
+  auto* last =
+    commands.empty() ? nullptr : std::get_if<replicated::put_limited_overrides>(&commands.back());
+  if (!last || last->terms != terms)
+    last = &std::get<replicated::put_limited_overrides>(
+      commands.emplace_back(replicated::put_limited_overrides{{service, {}}, terms}));
+  auto& changes = last->what.changes;
+  auto count = changes.size();
+  if (known && known->weight != next.weight)
+    changes.push_back({id, next, override_change::kind::set_weight});
+  if (known && known->metadata != next.metadata)
+    changes.push_back({id, next, override_change::kind::set_metadata});
+  if (changes.size() == count || known->enabled != next.enabled)
+    changes.push_back({id, next, override_change::kind::set_enabled});
+  return std::make_shared<const instance_override>(std::move(next));
+}
+
+override_plan override_planner::finish(const std::vector<client_id>& doubted) && {
+  plan_.service = service_->key;
+  if (edits_.empty())
+    return std::move(plan_);
+  auto table = service_->overrides ? *service_->overrides : override_table();
+  for (auto& [id, x] : edits_) {
+    const auto* known = override_in(service_->overrides, id);
+    auto before = parts_of(known);
+    if (std::ranges::is_permutation(before, x.parts, is_same_part))
+      continue;
+    // Nobody has asked for the values that Nacos' calls pin beside the changed one.
+    if (!origin_.has_parts || (x.published && count_offline(x.parts) == 0))
+      std::erase_if(x.parts, [published = x.published](auto& one) {
+        return one.how == override_part::mode::pinned
+               && is_needless(one, published ? *published : instance());
+      });
+    auto next = origin_.has_parts ? store_parts(id, x) : store_whole(id, x);
+    plan_.instances.push_back(id);
+    std::ranges::move(way_back(id, before, parts_of(next.get())), std::back_inserter(plan_.undo));
+    plan_.set_ms = std::max(plan_.set_ms, known ? known->set_ms : 0);
+    plan_.keeps_override = plan_.keeps_override || next != nullptr;
+    plan_.stays_offline = plan_.stays_offline || (next && !next->enabled && !x.asks_for_state);
+    if (next)
+      table[id] = std::move(next);
+    else
+      table.erase(id);
+  }
+  if (!plan_.instances.empty())
+    compare(std::move(table), doubted);
+  return std::move(plan_);
+}
+
+void override_planner::compare(override_table next, const std::vector<client_id>& doubted) {
+  service_view view(*service_);
+  auto before = select_reliable(view);
+  view.overrides = std::make_shared<const override_table>(std::move(next));
+  for (auto& client : doubted)
+    view.publications = view.publications.without(client);
+  auto selected = select_reliable(view);
+  auto* count = count_usable(before) > 0 ? count_usable : count_called;
+  plan_.available_before = count(before);
+  plan_.available_after = count(selected);
+  plan_.usable_after = count_usable(selected);
+  plan_.protect_threshold = service_->protect_threshold();
+  plan_.reaches_protection = selected.reaches_protection;
+  plan_.subscribers = service_->subscribers.size();
 }
 
 } // namespace nacre

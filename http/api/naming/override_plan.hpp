@@ -1,12 +1,14 @@
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "actors/base/error.hpp"
 #include "actors/tables/service_view.hpp"
-#include "protocol/model/override_change.hpp"
+#include "protocol/wire/record_version.hpp"
 
 /// Predicts the effect of a change of overrides. Pure, any thread.
 namespace nacre {
@@ -17,14 +19,34 @@ struct override_wish {
   std::string address;
   /// Empty for all clusters of instances.
   std::string cluster;
-  /// Remove the overrides. The fields below are unused then.
+  /// Remove the overrides. The values below are unused then.
   bool removes = false;
+  /// The only part that changes. The reason in `terms` selects one of the `offline` parts.
+  std::optional<override_part::kind> part;
   std::optional<double> weight;
   std::optional<bool> enabled;
   std::optional<metadata_map> metadata;
   override_terms terms;
   /// The time until the end in `terms`. 0: no end.
   milliseconds lasts{0};
+  /// See `override_part::mode::releasing`.
+  bool releases = false;
+};
+
+/// Who makes a change, and when.
+struct override_origin {
+  std::string by;
+  std::int64_t at_ms = 0;
+  /// False while a member runs 0.2.0, whose overrides have no parts.
+  bool has_parts = true;
+};
+
+/// What takes the change of one part back.
+struct undo_step {
+  /// The earlier part, or the removal of a new one.
+  part_change change;
+  /// The version that the change leaves.
+  std::string if_version;
 };
 
 /// The effect on one service.
@@ -32,12 +54,18 @@ struct override_plan {
   service_ref service;
   /// Whether the service has such an override or, if overrides are set, such an instance.
   bool found = false;
-  std::vector<override_change> changes;
-  override_terms terms;
-  /// Overrides to remove, as `ip:port:cluster`. Also those that would no longer change anything.
-  std::vector<std::string> removals;
-  /// The overrides of the service before the change. May be null.
-  override_table_ptr earlier;
+  /// The changed overrides, as `ip:port:cluster`.
+  std::vector<std::string> instances;
+  std::vector<replicated::command> commands;
+  /// The parts that the commands replace.
+  version_set versions;
+  std::vector<undo_step> undo;
+  /// Why the change can't be made. Nothing if it can.
+  std::optional<outcome> refusal;
+  /// When one of the overrides was last set. 0 if there is none.
+  std::int64_t set_ms = 0;
+  /// One of the overrides remains.
+  bool keeps_override = false;
 
   /// Number of usable instances before and after the change. If none was usable, the number of
   /// those that consumers call nevertheless.
@@ -53,12 +81,38 @@ struct override_plan {
   std::int64_t removed_end_ms = 0;
   /// An override disables its instance afterwards, although this change doesn't ask for that.
   bool stays_offline = false;
-
-  bool empty() const { return changes.empty() && removals.empty(); }
 };
 
-/// @param doubted clients that may have died. They don't count as what remains after the change
-override_plan plan_overrides(const service_view& service, const override_wish& wish,
-                             const std::vector<client_id>& doubted = {});
+/// Collects changes of the overrides of one service.
+class override_planner {
+public:
+  override_planner(service_view_ptr service, override_origin origin)
+    : service_(std::move(service)), origin_(std::move(origin)) {}
+
+  /// @returns the versions of the instances that it means
+  version_set add(const override_wish& wish);
+
+  /// @param doubted clients that may have died. They don't count as what remains after the change
+  override_plan finish(const std::vector<client_id>& doubted = {}) &&;
+
+private:
+  struct edited {
+    /// Null if only the override of the instance is left.
+    const instance* published = nullptr;
+    std::vector<override_part> parts;
+    bool asks_for_state = false;
+  };
+
+  void change(const std::string& id, const instance* published, const override_wish& wish,
+              version_set& versions);
+  override_ptr store_parts(const std::string& id, const edited& x);
+  override_ptr store_whole(const std::string& id, const edited& x);
+  void compare(override_table next, const std::vector<client_id>& doubted);
+
+  service_view_ptr service_;
+  override_origin origin_;
+  std::map<std::string, edited> edits_;
+  override_plan plan_;
+};
 
 } // namespace nacre

@@ -6,6 +6,7 @@
 #include "actors/cluster/cluster_context.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/warm_up.hpp"
+#include "actors/naming/override_json.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"
@@ -13,6 +14,7 @@
 #include "http/api/naming/override_plan.hpp"
 #include "http/api/naming/read_override_wish.hpp"
 #include "http/api/sites/service_sites.hpp"
+#include "protocol/nacos/model_json.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
 
@@ -63,7 +65,13 @@ struct override_task {
   std::string group;
   bool is_preview = false;
   std::string by;
+  /// See `version_set::allows`. Empty for no condition.
+  std::string if_version;
   ticket_ptr answer;
+
+  override_origin origin() const {
+    return {by, to_ms(node->clock.agreed()), members_understand(node_level, node->cluster)};
+  }
 
   bool covers(const service_key& x) const {
     return service ? service->view() == x.view()
@@ -98,15 +106,18 @@ std::vector<client_id> clients_of_silent_nodes(const node_context& node, const s
 }
 
 /// @param site set to another site that has the instance, if there is one
-std::vector<override_plan> plans_of(const override_task& x, std::string& site) {
+std::vector<override_plan> plans_of(const override_task& x, std::string& site,
+                                    version_set& versions) {
   std::vector<override_plan> plans;
   bool stops_calls = x.wish.enabled == false || x.wish.weight == 0.0;
-  auto consider = [&](const service_view& view) {
-    auto doubted = stops_calls ? clients_of_silent_nodes(*x.node, view) : std::vector<client_id>();
-    if (auto plan = plan_overrides(view, x.wish, doubted); plan.found)
+  auto consider = [&, origin = x.origin()](const service_view_ptr& view) {
+    auto doubted = stops_calls ? clients_of_silent_nodes(*x.node, *view) : std::vector<client_id>();
+    override_planner planner(view, origin);
+    versions.add(planner.add(x.wish));
+    if (auto plan = std::move(planner).finish(doubted); plan.found)
       plans.push_back(std::move(plan));
     else if (site.empty())
-      site = site_with_instance(view, x.wish.address);
+      site = site_with_instance(*view, x.wish.address);
   };
   std::set<service_ref> named;
   if (x.service)
@@ -116,39 +127,41 @@ std::vector<override_plan> plans_of(const override_task& x, std::string& site) {
       if (x.covers(*service))
         named.insert(service);
   for (auto& service : named)
-    consider(*view_of(*x.node, service));
+    consider(view_of(*x.node, service));
   if (!x.service && !x.wish.removes)
     x.node->naming.directory.for_each(
       [&](const service_ref& service, const service_actor&, const service_view_ptr& view) {
         if (view && x.covers(*service) && !named.contains(service))
-          consider(*view);
+          consider(view);
       });
   std::sort(plans.begin(), plans.end(), [](auto& a, auto& b) { return a.service < b.service; });
   return plans;
 }
 
-/// When one of these overrides was last set. 0 if there is none.
-std::int64_t latest_change(const std::set<std::string_view>& ids, const override_table_ptr& all) {
-  std::int64_t latest = 0;
-  for (auto id : ids)
-    if (auto* x = override_in(all, id))
-      latest = std::max(latest, x->set_ms);
-  return latest;
-}
-
-/// For each override, the parameters of the call that restores its previous state.
-void write_undo(json_writer& out, const std::set<std::string_view>& ids,
-                const override_table_ptr& earlier) {
+/// For each changed part, the parameters of the call that restores its previous state.
+void write_undo(json_writer& out, const std::vector<undo_step>& steps) {
+  using enum override_part::kind;
   out.key("undo").begin_array();
-  for (auto id : ids) {
+  for (auto& [change, if_version] : steps) {
+    auto& [id, x, removes] = change;
     auto colon = id.rfind(':');
     out.begin_object()
       .field("instance", id.substr(0, colon))
       .field("cluster", id.substr(colon + 1));
-    if (auto* x = override_in(earlier, id)) {
-      out.field("enabled", x->enabled).field("weight", x->weight).field("reason", x->reason);
-      if (x->until_ms != 0)
-        out.field("until", x->until_ms);
+    out.field("part", to_string(x.what)).field("reason", x.reason).field("ifVersion", if_version);
+    if (!removes) {
+      json_writer pairs;
+      write(pairs, x.metadata);
+      if (x.what == metadata)
+        out.field("metadata", pairs.view());
+      else if (x.what == weight)
+        out.field("weight", x.weight);
+      else
+        out.field("enabled", x.what == online);
+      if (x.until_ms != 0)
+        out.field("until", x.until_ms);
+      if (x.how == override_part::mode::releasing)
+        out.field("release", true);
     }
     out.end_object();
   }
@@ -164,17 +177,14 @@ std::string report(const std::vector<override_plan>& plans, const override_task&
     out.field("lastsMs", static_cast<std::int64_t>(x.wish.lasts.count()));
   out.key("services").begin_array();
   for (auto& plan : plans) {
-    if (plan.empty())
+    if (plan.instances.empty())
       continue; // everything is as requested
-    std::set<std::string_view> ids(plan.removals.begin(), plan.removals.end());
-    for (auto& change : plan.changes)
-      ids.insert(change.metadata_id);
     out.begin_object()
       .field("namespaceId", plan.service->namespace_id)
       .field("service", plan.service->grouped_name())
       .key("instances")
       .begin_array();
-    for (auto id : ids)
+    for (auto& id : plan.instances)
       out.string(id);
     out.end_array()
       .field("availableBefore", plan.available_before)
@@ -183,15 +193,15 @@ std::string report(const std::vector<override_plan>& plans, const override_task&
       .field("protectThreshold", plan.protect_threshold)
       .field("reachesProtection", plan.reaches_protection)
       .field("subscribers", plan.subscribers)
-      .field("keepsOverride", !plan.changes.empty());
+      .field("keepsOverride", plan.keeps_override);
     if (plan.stays_offline)
       out.field("staysOffline", true);
     if (plan.removed_end_ms != 0)
       out.field("removedEnd", plan.removed_end_ms);
     if (x.is_preview)
-      out.field("setAt", latest_change(ids, plan.earlier));
-    if (!x.is_preview && !x.wish.removes && !x.wish.metadata)
-      write_undo(out, ids, plan.earlier);
+      out.field("setAt", plan.set_ms);
+    else
+      write_undo(out, plan.undo);
     out.end_object();
   }
   out.end_array().end_object();
@@ -204,48 +214,47 @@ outcome result_of(const std::vector<outcome>& changes, const std::string& json) 
   if (failed == 0)
     return {ec::none, json};
   auto result = first_error(changes);
-  if (auto all = std::ssize(changes); failed < all)
+  if (auto all = std::ssize(changes); failed < all) {
+    result.code =
+      result.is_conflict() ? ec::unavailable : result.code; // a conflict changes nothing
     result.text = std::to_string(failed) + " of " + std::to_string(all)
                   + " changes failed, the others took effect: " + result.text;
+  }
   return result;
 }
 
-/// The overrides to remove. They stay if they are set again in the meantime.
-std::vector<replicated::expire_overrides::mark> marks_of(const node_context& node,
-                                                         const override_plan& plan) {
-  std::vector<replicated::expire_overrides::mark> marks;
-  if (auto overrides = node.naming.metadata.overrides(plan.service->view()))
-    for (auto& id : plan.removals)
-      if (auto known = overrides->find(id); known != overrides->end())
-        marks.push_back({id, known->second->set_ms});
-  return marks;
-}
-
 /// Proposes all changes before the first one is committed, so that they share their commits.
-void propose_plans(const override_task& x, std::vector<override_plan> plans, std::string json) {
+/// @param has_condition whether the changes may only replace the versions that their plans have
+void propose_plans(const override_task& x, std::vector<override_plan> plans, std::string json,
+                   bool has_condition) {
+  std::size_t count = 0;
+  for (auto& plan : plans) {
+    if (plan.refusal)
+      return complete(x.answer, std::move(*plan.refusal));
+    count += plan.commands.size();
+  }
   if (x.is_preview)
     return complete(x.answer, {ec::none, std::move(json)});
-  std::size_t count = 0;
-  for (auto& plan : plans)
-    count += (plan.changes.empty() ? 0 : 1) + (plan.removals.empty() ? 0 : 1);
   auto tickets = joined_tickets(count, [json = std::move(json), answer = x.answer](auto& results) {
     complete(answer, result_of(results, json));
   });
-  auto send = [&, next = tickets.begin()](replicated::command command) mutable {
-    send_change(*x.node, {std::move(command), x.by, std::move(*next++)});
-  };
-  for (auto& plan : plans) {
-    auto service = replicated::name_of(*plan.service);
-    if (!plan.changes.empty())
-      send(replicated::put_limited_overrides{{service, std::move(plan.changes)}, plan.terms});
-    if (!plan.removals.empty())
-      send(replicated::expire_overrides{service, marks_of(*x.node, plan)});
-  }
+  auto next = tickets.begin();
+  for (auto& plan : plans)
+    for (auto& command : plan.commands) {
+      bool is_pinned = has_condition && std::holds_alternative<replicated::change_parts>(command);
+      send_change(*x.node, {.what = std::move(command),
+                            .by = x.by,
+                            .answer = std::move(*next++),
+                            .if_version = is_pinned ? plan.versions.replaced() : ""});
+    }
 }
 
 void run(const override_task& x) {
   std::string site;
-  auto plans = plans_of(x, site);
+  version_set versions;
+  auto plans = plans_of(x, site, versions);
+  if (!x.if_version.empty() && !versions.allows(x.if_version))
+    return complete(x.answer, {ec::version_conflict, version_conflict_text});
   if (plans.empty() && !site.empty())
     return complete(x.answer, {ec::illegal_value, x.wish.address + " is registered at the site "
                                                     + site + ". Change it there"});
@@ -261,7 +270,7 @@ void run(const override_task& x) {
     return complete(x.answer, {ec::illegal_value, "more than " + std::to_string(services_max)
                                                     + " services have this instance"});
   auto json = report(plans, x);
-  propose_plans(x, std::move(plans), std::move(json));
+  propose_plans(x, std::move(plans), std::move(json), !x.if_version.empty());
 }
 
 /// The parts of a task that all changes have.
@@ -276,6 +285,7 @@ override_task read_scope(http_call& c) {
   x.namespace_id = changed_service(c)->namespace_id;
   x.group = c.optional("groupName");
   x.by = c.asked_by();
+  x.if_version = c.if_version();
   x.is_preview = read_flag(c, "preview");
   if (x.is_preview)
     c.audit = audited::refusals;
@@ -312,7 +322,8 @@ std::optional<reply> change_overrides(http_call& c) {
 
 // --- undoing it ---
 
-using undo_steps = std::vector<std::pair<service_ref, override_wish>>;
+/// By service, each with its `ifVersion`.
+using undo_steps = std::map<service_ref, std::vector<std::pair<override_wish, std::string>>>;
 
 undo_steps read_undo_steps(const http_call& c, const override_task& scope) {
   json_document body(c.request.body);
@@ -320,7 +331,6 @@ undo_steps read_undo_steps(const http_call& c, const override_task& scope) {
     refuse_parameter("the body must be a JSON array of at most " + std::to_string(services_max)
                      + " steps");
   undo_steps steps;
-  std::set<std::pair<service_ref, std::string>> instances;
   for (auto& step : body.root().elements()) {
     auto text_of = [&](std::string_view key) { return step[key].scalar_text().value_or(""); };
     auto [namespace_id, name] = std::pair(text_of("namespaceId"), text_of("service"));
@@ -329,37 +339,30 @@ undo_steps read_undo_steps(const http_call& c, const override_task& scope) {
     if (!scope.covers(*service)) // the permission was checked for the scope
       refuse_parameter("each step needs a namespaceId and a service that the request covers");
     auto wish = read_wish(c.context(), text_of, !step["enabled"]);
-    auto id = wish.address + ':' + wish.cluster;
-    if (!split_host_port(wish.address) || wish.cluster.empty()
-        || !instances.emplace(service, id).second)
-      refuse_parameter("each step needs another instance, with its port and its cluster");
-    steps.emplace_back(service, std::move(wish));
+    if (!split_host_port(wish.address) || wish.cluster.empty())
+      refuse_parameter("each step needs an instance with its port and its cluster");
+    steps[service].emplace_back(std::move(wish), text_of("ifVersion"));
   }
   return steps;
-}
-
-/// Each command copies all overrides of its service, so steps of one service share commands.
-void add_plan(std::vector<override_plan>& all, override_plan x) {
-  if (all.empty() || all.back().service != x.service || all.back().terms != x.terms)
-    return all.push_back(std::move(x));
-  std::ranges::move(x.changes, std::back_inserter(all.back().changes));
-  std::ranges::move(x.removals, std::back_inserter(all.back().removals));
 }
 
 std::optional<reply> undo_overrides(http_call& c) {
   auto scope = read_scope(c);
   auto steps = std::make_shared<const undo_steps>(read_undo_steps(c, scope));
-  start_task(c, scope, steps->size() > 1, [steps](const override_task& x) {
+  bool is_large = steps->size() != 1 || steps->begin()->second.size() > 1;
+  start_task(c, scope, is_large, [steps](const override_task& x) {
     std::vector<override_plan> plans;
     std::size_t changed = 0;
-    for (auto& [service, wish] : *steps)
-      if (auto plan = plan_overrides(*view_of(*x.node, service), wish); !plan.empty()) {
-        add_plan(plans, std::move(plan));
-        ++changed;
-      }
+    for (auto& [service, wishes] : *steps) {
+      override_planner planner(view_of(*x.node, service), x.origin());
+      for (auto& [wish, seen] : wishes)
+        if (auto versions = planner.add(wish); !seen.empty() && !versions.allows(seen))
+          return complete(x.answer, {ec::version_conflict, version_conflict_text});
+      changed += plans.emplace_back(std::move(planner).finish()).instances.size();
+    }
     json_writer out;
     out.begin_object().field("changed", changed).end_object();
-    propose_plans(x, std::move(plans), out.take());
+    propose_plans(x, std::move(plans), out.take(), true);
   });
   return std::nullopt;
 }

@@ -1,5 +1,6 @@
 #include "http/api/naming/read_override_wish.hpp"
 
+#include "actors/naming/override_json.hpp"
 #include "http/api/admin_call.hpp"
 #include "protocol/parse_span.hpp"
 #include "protocol/text/text.hpp"
@@ -50,8 +51,24 @@ void read_values(const node_context& node, const wish_text& text_of, override_wi
     if (auto complaint = checks.metadata(*wish.metadata))
       refuse_parameter(*complaint);
   }
-  if (!wish.weight && !wish.enabled && !wish.metadata)
-    refuse_parameter("set enabled, weight or metadata");
+}
+
+std::optional<override_part::kind> read_part(const wish_text& text_of) {
+  using enum override_part::kind;
+  auto text = text_of("part");
+  for (auto x : {offline, online, weight, metadata})
+    if (text == to_string(x))
+      return x;
+  if (!text.empty())
+    refuse_parameter("part must be offline, online, weight or metadata");
+  return std::nullopt;
+}
+
+bool has_value_of_part(const override_wish& x) {
+  using enum override_part::kind;
+  return x.part == weight     ? x.weight.has_value()
+         : x.part == metadata ? x.metadata.has_value()
+                              : x.enabled == (x.part == online);
 }
 
 } // namespace
@@ -62,11 +79,22 @@ override_wish read_wish(const node_context& node, const wish_text& text_of, bool
   if (wish.address.empty())
     refuse_parameter("the parameter 'instance' is missing, for example instance=10.0.0.1:8080");
   wish.cluster = text_of("cluster");
-  wish.removes = removes;
-  if (!wish.removes) {
-    read_values(node, text_of, wish);
-    read_terms(node, text_of, wish);
+  wish.part = read_part(text_of);
+  if (removes && !wish.part) {
+    wish.removes = true;
+    return wish;
   }
+  read_values(node, text_of, wish);
+  read_terms(node, text_of, wish);
+  wish.removes = !wish.weight && !wish.enabled && !wish.metadata;
+  // A step of an undo works with both methods.
+  if (wish.part ? !wish.removes && !has_value_of_part(wish) : wish.removes)
+    refuse_parameter(wish.part ? "the value doesn't belong to this part"
+                               : "set enabled, weight or metadata");
+  wish.releases = flag_in(text_of("release"), "release").value_or(false);
+  if (wish.releases
+      && (wish.enabled != false || wish.weight || wish.metadata || wish.terms.until_ms == 0))
+    refuse_parameter("release needs enabled=false and an end, and no other value");
   return wish;
 }
 

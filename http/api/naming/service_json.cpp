@@ -5,6 +5,7 @@
 #include "http/api/pages.hpp"
 #include "protocol/nacos/host_json.hpp"
 #include "protocol/nacos/model_json.hpp"
+#include "protocol/wire/record_version.hpp"
 
 namespace nacre {
 
@@ -33,7 +34,8 @@ selector selector_of(const service_view& view) {
   return view.metadata ? view.metadata->selector : selector{};
 }
 
-void write_service(json_writer& out, const service_view& view, bool v3, bool with_instances) {
+void write_service(json_writer& out, const service_view& view, bool v3, bool with_instances,
+                   bool with_version) {
   std::map<std::string, std::vector<instance>> instances;
   if (with_instances)
     instances = instances_by_cluster(view);
@@ -65,6 +67,8 @@ void write_service(json_writer& out, const service_view& view, bool v3, bool wit
   write(out.key("metadata"), metadata_of(view));
   out.field("protectThreshold", view.protect_threshold());
   write(out.key("selector"), selector_of(view));
+  if (with_version)
+    out.field("version", view.metadata ? version_of(*view.metadata) : std::string(no_version));
   out.field("ephemeral", view.kind != service_kind::persistent).end_object();
 }
 

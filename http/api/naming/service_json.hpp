@@ -24,7 +24,8 @@ metadata_map metadata_of(const service_view& view);
 selector selector_of(const service_view& view);
 
 /// Writes a service as v2 and v3 do. Only v3 can add the instances.
-void write_service(json_writer& out, const service_view& view, bool v3, bool with_instances);
+void write_service(json_writer& out, const service_view& view, bool v3, bool with_instances,
+                   bool with_version = false);
 
 /// Number and size of the page that a v3 request asks for. Refuses numbers below 1.
 std::pair<std::int32_t, std::int32_t> read_page(const http_call& c);

@@ -45,7 +45,7 @@ std::optional<reply> show_service(http_call& c) {
                + ", serviceName: " + service->grouped_name());
   json_writer out;
   if (c.speaks == dialect::result)
-    write_service(out, *view, c.row->is_v3(), false);
+    write_service(out, *view, c.row->is_v3(), false, c.wants_version());
   else
     write_service_v1(out, *view);
   return c.value(out);
