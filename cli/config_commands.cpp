@@ -17,6 +17,7 @@
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/configs/content_format.hpp"
 #include "protocol/text/text.hpp"
+#include "protocol/wire/record_version.hpp"
 
 namespace nacre::cli {
 
@@ -39,6 +40,21 @@ std::string find_config(call& c, fields more = {}) {
 /// For reads that decide about a write: an isolated node doesn't know the latest changes.
 std::string require_current_config(call& c) {
   return find_config(c, {{"consistency", "linearizable"}});
+}
+
+/// Adds the condition that the configuration and its gray versions are still as they are now.
+/// @throws failure if there is none
+void pin_config(call& c, fields& parameters) {
+  require_current_config(c);
+  auto [group, name] = c.grouped("CONFIG");
+  json_answer now(c.node().get("/nacre/admin/configs",
+                               {{"namespaceId", c.namespace_id()}, {"key", group + "@@" + name}}));
+  std::string versions(now.root()["version"].string().value_or(""));
+  if (versions.empty()) // a node of 0.2.0
+    return;
+  for (auto& x : now.root()["grayVersions"].elements())
+    versions += ',' + cell(x["version"]);
+  parameters.emplace_back("ifVersion", std::move(versions));
 }
 
 void list_configs(call& c) {
@@ -68,7 +84,8 @@ void get_config(call& c) {
 }
 
 /// Nothing if a publish must name the type. Empty if the stored one is unknown.
-std::optional<std::string> type_to_keep(call& c) {
+/// @param seen set to `no_version` if there is no configuration
+std::optional<std::string> type_to_keep(call& c, std::string& seen) {
   try {
     json_answer stored(require_current_config(c));
     return std::string(stored.root()["data"]["type"].string().value_or(""));
@@ -81,6 +98,7 @@ std::optional<std::string> type_to_keep(call& c) {
   } catch (const failure& x) {
     if (x.status() != exit_status::not_found)
       throw;
+    seen = no_version;
     return std::nullopt;
   }
 }
@@ -111,29 +129,40 @@ void warn_of_missing_namespace(call& c) {
   }
 }
 
-void publish_config(call& c) {
-  warn_of_missing_namespace(c);
+void send_content(call& c, const std::string& content) {
   auto parameters = config_of(c);
-  auto content = read_content(c["FILE"]);
-  if (is_blank(content))
-    throw failure("the content is empty, so nothing was published");
-  refuse_to_replace_encrypted(c);
+  auto seen = refuse_to_replace_encrypted(c);
   add_publish_options(c, parameters);
-  auto type = c.has("--type") ? std::optional(c["--type"]) : type_to_keep(c);
+  auto type = c.has("--type") ? std::optional(c["--type"]) : type_to_keep(c, seen);
   if (!type)
     parameters.emplace_back("type", type_by_name(c["CONFIG"]));
   refuse_broken_content(c, content, type.value_or(""));
-  parameters.emplace_back("content", std::move(content));
+  if (!seen.empty())
+    parameters.emplace_back("ifVersion", seen);
+  parameters.emplace_back("content", content);
   // In later versions of the API, a request also replaces the details that it doesn't contain.
   c.node().send("POST", "/v1/cs/configs", parameters);
+}
+
+void publish_config(call& c) {
+  warn_of_missing_namespace(c);
+  auto content = read_content(c["FILE"]);
+  if (is_blank(content))
+    throw failure("the content is empty, so nothing was published");
+  try {
+    send_content(c, content);
+  } catch (const state_conflict&) {
+    send_content(c, content); // the user has seen no version, so only the checks are repeated
+  }
   c.out << "published: " << printable(c["CONFIG"]) << '\n';
 }
 
 void remove_config(call& c) {
-  require_current_config(c); // fails if there is none, as removing doesn't
+  auto parameters = config_of(c);
+  pin_config(c, parameters); // fails if there is none, as removing doesn't
   if (!c.has("--yes"))
     confirm_on_terminal("Delete " + printable(c["CONFIG"]) + " from " + c.place() + '?');
-  c.node().send("DELETE", "/v3/admin/cs/config", config_of(c));
+  c.node().send("DELETE", "/v3/admin/cs/config", parameters);
   c.out << "removed: " << printable(c["CONFIG"]) << '\n';
 }
 
@@ -192,8 +221,9 @@ void undo_change(call& c) {
   auto change = find_change(c);
   auto number = printable(c["CHANGE"]);
   bool removes = change.what == "created";
+  auto parameters = change_of(c);
   if (removes && change.gray.empty())
-    require_current_config(c); // fails if it is removed already
+    pin_config(c, parameters); // fails if it is removed already
   auto name = printable(c["CONFIG"]);
   if (!change.gray.empty())
     name = "the version " + printable(change.gray) + " of " + name;
@@ -203,7 +233,7 @@ void undo_change(call& c) {
             text + "; use --yes if you want this, or nacre configs restore for the content of this "
               + "change");
   }
-  c.node().send("POST", "/nacre/admin/configs/rollback", change_of(c));
+  c.node().send("POST", "/nacre/admin/configs/rollback", parameters);
   if (removes)
     c.out << "removed: " << name << '\n';
   else

@@ -1,11 +1,13 @@
 #pragma once
 
+#include <string>
+
 #include "cli/call.hpp"
 
 namespace nacre::cli {
 
-/// Commands can't encrypt, so a new content for `CONFIG` would be plain text without the key.
-/// @throws failure if `CONFIG` may be encrypted, unless the user has passed `--force`
-void refuse_to_replace_encrypted(call& c);
+/// Fails if the command would replace an encrypted content by plain text, unless it has `--force`.
+/// @returns the `ifVersion` that keeps this true until the change. Empty if none is needed
+std::string refuse_to_replace_encrypted(call& c);
 
 } // namespace nacre::cli

@@ -104,8 +104,10 @@ struct import_part {
 
 std::string send_part(call& c, const import_part& x) {
   fields parameters = {{"overwrite", c.has("--overwrite") ? "true" : "false"}};
-  parameters.emplace_back(x.digest.empty() ? "preview" : "digest",
-                          x.digest.empty() ? "true" : x.digest);
+  if (x.digest.empty())
+    parameters.emplace_back("preview", "true");
+  else // a node of 0.2.0 only knows `digest`
+    parameters.insert(parameters.end(), {{"ifVersion", x.digest}, {"digest", x.digest}});
   return c.node().send("POST", import_api_path, parameters, x.body);
 }
 

@@ -56,6 +56,8 @@ void remove_namespace(call& c) {
   auto name = printable(id);
   if (id == "public")
     throw failure("the namespace public can't be deleted");
+  fields parameters = {{"namespaceId", id}};
+  json_answer versions(c.node().get("/nacre/admin/namespaces"));
   auto known = namespaces_in(c.node().get(list_path));
   auto content = content_of(c.node(), id);
   if (std::none_of(known.begin(), known.end(), [&](auto& x) { return x.id == id; }))
@@ -64,6 +66,10 @@ void remove_namespace(call& c) {
                                       + ", it exists as long as it contains something",
                   exit_status::not_found);
   auto rest = text_of(content);
+  // The condition also requires that it is still empty.
+  for (auto& x : versions.root()["namespaces"].elements())
+    if (cell(x["namespaceId"]) == id && x["version"] && rest.empty() && !c.has("--yes"))
+      parameters.emplace_back("ifVersion", cell(x["version"]));
   if (!c.has("--yes") && rest.empty())
     confirm_on_terminal("Remove the namespace " + name + " from " + c.node().name() + '?');
   else if (!c.has("--yes"))
@@ -72,7 +78,7 @@ void remove_namespace(call& c) {
               + c.node().name() + '?',
             "removing the namespace " + name + " would leave its " + rest
               + "; use --yes if you want this");
-  c.node().send("DELETE", change_path, {{"namespaceId", id}});
+  c.node().send("DELETE", change_path, parameters);
   c.out << "namespace removed: " << name << '\n';
   if (!rest.empty())
     c.out << "It still contains " << rest << ".\n";

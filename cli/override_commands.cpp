@@ -83,16 +83,12 @@ std::string summary_of(const json_value& answer) {
   return out.str();
 }
 
-/// A text to print if the answer has a flag for any service.
-struct remark {
-  std::string flag;
-  std::string text;
-
-  std::string about(const json_value& answer) const {
-    auto has_flag = [this](auto& x) { return x[flag].boolean().value_or(false); };
-    return std::ranges::any_of(answer["services"].elements(), has_flag) ? text : "";
-  }
-};
+std::string remark_about(const json_value& answer) {
+  auto stays = [](auto& x) { return x["staysOffline"].boolean().value_or(false); };
+  return std::ranges::any_of(answer["services"].elements(), stays)
+           ? "The instance stays offline. nacre overrides shows why, and nacre online ends it.\n"
+           : "";
+}
 
 bool stops_calls(const fields& parameters) {
   return std::ranges::any_of(parameters, [](auto& x) {
@@ -103,8 +99,7 @@ bool stops_calls(const fields& parameters) {
 
 /// Looks at the effect first, and asks if no instance or no end would be left.
 /// @param json set to the node's latest answer, also if this fails later
-void apply_change(call& c, const std::string& method, const fields& parameters, const remark& more,
-                  std::string& json) {
+void apply_change(call& c, const std::string& method, const fields& parameters, std::string& json) {
   if (!c.has("--yes") || c.has("--wait"))
     json = preview_of(c, method, parameters);
   json_answer expected(json);
@@ -133,7 +128,7 @@ void apply_change(call& c, const std::string& method, const fields& parameters, 
     guard.emplace(c, expected.root(), parameters, answer.root());
   delay.reset();
   if (c["--output"] != "json")
-    c.show(json, summary_of(answer.root()) + more.about(answer.root()));
+    c.show(json, summary_of(answer.root()) + remark_about(answer.root()));
   c.out.flush();
   if (wait)
     wait->finish(answer.root(), parameters, guard ? &*guard : nullptr);
@@ -146,11 +141,11 @@ std::string with_failure(const std::string& json, const override_failure& x) {
   return json.substr(0, json.rfind('}')) + R"(,"failure":)" + out.take() + '}';
 }
 
-void change(call& c, const std::string& method, const fields& parameters, const remark& more = {}) {
+void change(call& c, const std::string& method, const fields& parameters) {
   // JSON is printed at the end, so that one object has the change and its result.
   std::string json;
   try {
-    apply_change(c, method, parameters, more, json);
+    apply_change(c, method, parameters, json);
   } catch (const override_failure& x) {
     c.show(with_failure(json, x), "");
     throw;
@@ -162,46 +157,39 @@ void change(call& c, const std::string& method, const fields& parameters, const 
   c.show(json, "");
 }
 
-void set(call& c, const target& x, const std::string& field, const std::string& value,
-         const remark& more = {}) {
+void set(call& c, const target& x, const std::string& field, const std::string& value) {
   auto parameters = x.where;
   parameters.insert(parameters.end(), {{"instance", x.instance},
                                        {"cluster", c["--cluster"]},
                                        {field, value},
                                        {"reason", c["--reason"]},
                                        {"for", c["--for"]}});
-  change(c, "PUT", parameters, more);
+  if (c.has("--release"))
+    parameters.emplace_back("release", "true");
+  change(c, "PUT", parameters);
 }
 
 void take_offline(call& c) {
   for (std::string option : {"--ignore-down", "--grace"})
     if (c.has(option) && !c.has("--wait"))
       throw failure(option + " needs --wait", exit_status::wrong_usage);
+  if (c.has("--release") && !c.has("--for"))
+    throw failure("--release needs --for", exit_status::wrong_usage);
   set(c, target_of(c, false), "enabled", "false");
 }
 
-/// Not a whole command: without all options of this call, it would clear another override.
-std::string how_to_clear() { return "To clear it, use the option --clear of nacre overrides.\n"; }
-
-/// Overrides don't record which values an operator has set, so the node can't drop the others.
-void take_online(call& c) {
-  auto x = target_of(c, false);
-  set(c, x, "enabled", "true",
-      {"keepsOverride",
-       "An override remains, so the client can't change its weight or disable itself. "
-         + how_to_clear()});
-}
+void take_online(call& c) { set(c, target_of(c, false), "enabled", "true"); }
 
 void set_weight(call& c) {
   auto x = target_of(c, true);
-  set(c, x, "weight", x.value,
-      {"staysOffline", "The override keeps the instance offline, even if its client enables it. "
-                         + how_to_clear()});
+  set(c, x, "weight", x.value);
 }
 
 void clear_overrides(call& c) {
   auto parameters = c.has("SERVICE") ? c.admin_service() : everywhere_in(c);
   parameters.emplace_back("instance", c["--clear"]);
+  if (c.has("--reason"))
+    parameters.insert(parameters.end(), {{"part", "offline"}, {"reason", c["--reason"]}});
   change(c, "DELETE", parameters);
 }
 
@@ -216,9 +204,15 @@ void list_overrides(call& c) {
   for (auto& x : answer.root()["overrides"].elements()) {
     if (c.has("--namespace") && cell(x["namespaceId"]) != c.namespace_id())
       continue;
-    rows.add({cell(x["instance"]), service_name(x),
-              x["enabled"].boolean().value_or(true) ? "online" : "offline", cell(x["weight"]),
-              time_text(integer(x["until"])), cell(x["setBy"]), cell(x["reason"])});
+    auto add = [&](const json_value& part, std::string state) {
+      rows.add({cell(x["instance"]), service_name(x), std::move(state),
+                part["weight"] ? cell(part["weight"]) : "-", time_text(integer(part["until"])),
+                cell(part["setBy"]), cell(part["reason"])});
+    };
+    if (!x["parts"]) // a node of 0.2.0
+      add(x, x["enabled"].boolean().value_or(true) ? "online" : "offline");
+    for (auto& part : x["parts"].elements())
+      add(part, cell(part["part"]));
   }
   if (rows.size() == 0)
     c.require_namespace();
@@ -237,16 +231,18 @@ void add_override_commands(command_table& table) {
   const option yes{"--yes", "", "Don't ask, even if no instance would be left."};
   const std::vector<option> options = {
     {"--everywhere", "", "In all services, or in those of --namespace and --group."},
-    {"--reason", "TEXT", "A reason that other operators see."},
+    {"--reason", "TEXT",
+     "A reason that other operators see. An instance has one offline entry for each reason."},
     {"--for", "TIME",
-     "How long, such as 90s, 15m, 2h or 7d. Without a unit, seconds. After that, the values that "
-     "its client "
-     "registered apply again. Default: until it is changed, or the instance has been gone for a "
-     "minute."},
+     "How long, such as 90s, 15m, 2h or 7d. Without a unit, seconds. Default: until it is changed, "
+     "or "
+     "the instance has been gone for a minute, or for a day if it is offline."},
     {"--cluster", "NAME", "Only instances of this cluster of the service."},
     yes,
   };
   auto offline_options = options;
+  offline_options.push_back(
+    {"--release", "", "With --for, give the address up: all its overrides end with this one."});
   offline_options.push_back({"--wait", "",
                              "Wait until all subscribers have confirmed the new list. After "
                              "--timeout (default: 120), name the late ones and exit with status "
@@ -266,7 +262,7 @@ void add_override_commands(command_table& table) {
      .run = take_offline});
   table.push_back({.subject = subject,
                    .name = "online",
-                   .help = "Puts an instance back online.",
+                   .help = "Puts an instance back online, whatever the reasons were.",
                    .arguments = {service, instance},
                    .options = options,
                    .run = take_online});
@@ -285,6 +281,8 @@ void add_override_commands(command_table& table) {
      .options = {{"--clear", "IP:PORT",
                   "Clears the override and restores the registered values, in SERVICE "
                   "or in all services."},
+                 {"--reason", "TEXT",
+                  "With --clear, only ends the offline entry with this reason."},
                  yes},
      .run = list_overrides});
 }

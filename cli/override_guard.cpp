@@ -69,11 +69,17 @@ void undo_together(call& c, fields scope, const std::vector<fields>& steps) {
   c.node().send("POST", std::string(overrides_path) + "/undo", scope, body.end_array().take());
 }
 
-void undo_singly(call& c, const std::vector<fields>& steps) {
-  for (auto& step : steps) {
-    bool had_override = std::ranges::any_of(step, [](auto& x) { return x.first == "enabled"; });
-    c.node().send(had_override ? "PUT" : "DELETE", overrides_path, step);
-  }
+/// @returns whether all were undone. Those that somebody has changed since then stay
+bool undo_singly(call& c, const std::vector<fields>& steps) {
+  bool is_complete = true;
+  for (auto& step : steps)
+    try {
+      bool had_override = std::ranges::any_of(step, [](auto& x) { return x.first == "enabled"; });
+      c.node().send(had_override ? "PUT" : "DELETE", overrides_path, step);
+    } catch (const state_conflict&) {
+      is_complete = false;
+    }
+  return is_complete;
 }
 
 } // namespace
@@ -140,34 +146,26 @@ void override_guard::try_to_check() {
 }
 
 void override_guard::judge(const json_value& now) {
-  auto services = services_by_name(now);
-  for (auto& [name, x] : services)
-    set_at_.try_emplace(name, integer(x["setAt"]));
-  if (auto emptied = emptied_since(expected_, services); !emptied.empty())
-    throw undo(services, emptied);
+  if (auto emptied = emptied_since(expected_, services_by_name(now)); !emptied.empty())
+    throw undo(emptied);
 }
 
-override_failure override_guard::undo(const by_service& now, const std::set<std::string>& urgent) {
+override_failure override_guard::undo(const std::set<std::string>& urgent) {
   auto services = answer_["services"].elements();
-  auto replaced = std::erase_if(services, [&](auto& x) {
-    auto known = now.find(service_name(x));
-    return known != now.end() && integer(known->second["setAt"]) != set_at_[known->first];
-  });
   std::stable_partition(services.begin(), services.end(),
                         [&](auto& x) { return urgent.contains(service_name(x)); });
   auto steps = undo_steps(services);
   try {
     undo_together(call_, parameters_, steps);
   } catch (const failure&) {
-    // There may be too many steps. Repeating one does no harm.
+    // There may be too many steps, or a conflict in one of them.
     try {
-      undo_singly(call_, steps);
+      if (!undo_singly(call_, steps))
+        return loss_in(urgent, "not-undone", "overrides that were changed since then stay");
     } catch (const failure& x) {
       return loss_in(urgent, "not-undone", std::string("the change can't be undone: ") + x.what());
     }
   }
-  if (replaced > 0)
-    return loss_in(urgent, "not-undone", "overrides that were changed since then stay");
   bool was_unused = std::ranges::any_of(services, [&](auto& x) {
     return urgent.contains(service_name(x))
            && integer(x["availableBefore"]) == integer(x["availableAfter"]);

@@ -68,14 +68,12 @@ private:
 
   void judge(const json_value& now);
   /// @returns the failure that reports the result
-  override_failure undo(const by_service& now, const std::set<std::string>& urgent);
+  override_failure undo(const std::set<std::string>& urgent);
 
   call& call_;
   by_service expected_;
   const fields& parameters_;
   json_value answer_;
-  /// By service: when this change has set its overrides.
-  std::map<std::string, std::int64_t> set_at_;
 };
 
 } // namespace nacre::cli

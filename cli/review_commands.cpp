@@ -6,6 +6,7 @@
 #include "cli/confirm.hpp"
 #include "config/config_error.hpp"
 #include "config/join_list.hpp"
+#include "protocol/wire/record_version.hpp"
 
 namespace nacre::cli {
 
@@ -33,9 +34,11 @@ void require_review(call& c) {
   auto users = c["--exempt-users"];
   auto groups = c["--exempt-groups"];
   json_answer known(c.node().get(review_path));
+  std::string seen(no_version);
   for (auto& x : known.root()["namespaces"].elements()) {
     if (cell(x["namespaceId"]) != c.namespace_id())
       continue;
+    seen = x["version"].string().value_or(no_version);
     if (!c.has("--exempt-users"))
       users = exempt_list(x["exemptUsers"]);
     if (!c.has("--exempt-groups"))
@@ -48,9 +51,11 @@ void require_review(call& c) {
                         + " will only change by approved drafts. Applications that publish there "
                           "will be refused.\n"
                         + exempt + "\nContinue?");
-  json_answer answer(c.node().send(
-    "PUT", review_path,
-    {{"namespaceId", c.namespace_id()}, {"exemptUsers", users}, {"exemptGroups", groups}}));
+  json_answer answer(c.node().send("PUT", review_path,
+                                   {{"namespaceId", c.namespace_id()},
+                                    {"exemptUsers", users},
+                                    {"exemptGroups", groups},
+                                    {"ifVersion", seen}}));
   for (auto& x : answer.root()["warnings"].elements())
     std::cerr << "warning: " << printable(cell(x)) << std::endl;
   c.out << "review on: " << printable(c.namespace_id()) << ". " << exempt << '\n';

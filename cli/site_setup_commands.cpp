@@ -44,10 +44,6 @@ void allow_site(call& c) {
               << std::endl;
     return;
   }
-  if (is_new) {
-    c.node().send("POST", "/v3/auth/user", {{"username", user}, {"password", password}});
-    c.out << password << std::endl;
-  }
   auto place = c.namespace_id() + ':' + (c.has("--group") ? c["--group"] : "*");
   std::vector resources = {place + ":naming/*"};
   if (c.has("--configs"))
@@ -55,8 +51,15 @@ void allow_site(call& c) {
   resources.emplace_back(standby_feed_path);
   auto known = is_new ? std::vector<std::string>() : permissions_of_role(c.node(), user);
   for (auto& x : resources)
-    if (std::erase(known, x + " r") == 0)
-      grant(c.node(), user, x, "r", std::cerr);
+    std::erase(known, x + " r");
+  if (is_new) {
+    c.node().send(
+      "POST", "/nacre/admin/users",
+      {{"username", user}, {"password", password}, {"grant", permission_list(resources, "r")}});
+    c.out << password << std::endl;
+  } else {
+    grant(c.node(), user, permission_list(resources, "r"));
+  }
   std::cerr
     << (is_new ? "created the user " + printable(user) + ", which" : printable(user))
     << " may read the services " << (c.has("--configs") ? "and configurations " : "") << "of "

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <ostream>
 #include <string>
 #include <vector>
 
@@ -11,20 +10,21 @@ namespace nacre::cli {
 
 bool user_exists(node_client& node, const std::string& user);
 
-std::vector<std::string> users_with_role(node_client& node, const std::string& role);
+/// The other users who have the role with this user's name.
+/// @param has_it set to whether the user has it
+std::vector<std::string> others_with_role(node_client& node, const std::string& user,
+                                          bool* has_it = nullptr);
 
 /// As in `public:*:* rw`.
 std::vector<std::string> permissions_of_role(node_client& node, const std::string& role);
 
-/// Removes the permissions that `grant` gave a removed user. Otherwise, another user with this name
-/// would get them with the first permission. Nacos' API keeps them, as another user could take over
-/// the role.
-void remove_own_permissions(node_client& node, const std::string& user, std::ostream& out);
+/// The value of the parameter `grant`.
+std::string permission_list(const std::vector<std::string>& resources, const std::string& action);
 
-/// @returns the other users who have the user's role, and so get the permission too
+/// @param permissions from `permission_list`
+/// @returns the other users who have the user's role, and so get the permissions too
 std::vector<std::string> grant(node_client& node, const std::string& user,
-                               const std::string& resource, const std::string& action,
-                               std::ostream& out);
+                               const std::string& permissions);
 
 /// Printable, and separated by commas.
 std::string name_list(const std::vector<std::string>& names);

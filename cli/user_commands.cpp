@@ -14,7 +14,6 @@
 #include "config/config_error.hpp"
 #include "protocol/access/access_state.hpp"
 #include "protocol/access/outside_user.hpp"
-#include "protocol/phrases.hpp"
 
 namespace nacre::cli {
 
@@ -116,21 +115,18 @@ void remove_user(call& c) {
   if (!c.has("--yes"))
     confirm_on_terminal("Remove the user " + name + " and their permissions from " + c.node().name()
                         + '?');
-  json_answer answer(c.node().send("DELETE", "/v3/auth/user", {{"username", c["USER"]}}));
+  json_answer answer(c.node().send("DELETE", "/nacre/admin/users", {{"username", c["USER"]}}));
   if (existed)
     c.out << "user removed: " << name << '\n';
   else
     warn_of_nothing_to_remove(no_such_user(c));
-  if (answer.root()["data"].string() == phrases::logins_ended)
+  if (answer.root()["loginsEnded"].boolean() == true)
     c.out << "logins ended: " << name << '\n';
   else if (is_outside_person(c["USER"])) // 0.2.0 can't end them
     std::cerr << "warning: the user's tokens stay valid. Ending them needs this kind of company "
                  "login, and a release after 0.2.0 on all nodes"
               << std::endl;
-  // Also without the user, as an earlier run may have stopped here.
-  if (auto others = users_with_role(c.node(), c["USER"]); others.empty())
-    remove_own_permissions(c.node(), c["USER"], c.out);
-  else if (existed)
+  if (auto others = others_with_role(c.node(), c["USER"]); existed && !others.empty())
     c.out << "the role " << name << " stays, because others have it: " << name_list(others) << '\n';
 }
 
@@ -138,7 +134,7 @@ void allow(call& c) {
   if (!user_exists(c.node(), c["USER"]))
     throw failure(no_such_user(c), exit_status::not_found);
   auto& user = c["USER"];
-  auto others = grant(c.node(), user, c["RESOURCE"], c["ACTION"], c.out);
+  auto others = grant(c.node(), user, permission_list({c["RESOURCE"]}, c["ACTION"]));
   c.out << printable(user) << " may now access " << printable(c["RESOURCE"]) << '\n';
   if (!others.empty())
     c.out << "others have the role " << printable(user) << " too: " << name_list(others) << '\n';
