@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/base/joined_tickets.hpp"
 #include "actors/cluster/cluster_context.hpp"
 #include "config/visible_text.hpp"
 #include "logging/logs.hpp"
@@ -129,6 +130,18 @@ private:
   const syntax::time_limit is_over_;
 };
 
+void confirm_first(const api_environment& env, checked_publish x) {
+  x.change.is_confirmed = true;
+  auto again = [env,
+                request = std::make_shared<checked_publish>(std::move(x))](const outcome& read) {
+    if (read.ok())
+      send_checked(env, std::move(*request));
+    else
+      complete(request->change.answer, read);
+  };
+  caf::anon_send(env.context->store.raft.get(), confirm_reads{ticket_for(std::move(again))});
+}
+
 } // namespace
 
 void send_checked(const api_environment& env, checked_publish x) {
@@ -136,6 +149,10 @@ void send_checked(const api_environment& env, checked_publish x) {
   const auto& publish = publish_in(x.change.what);
   auto entry = node.configs.table.find(publish.key);
   if (!std::holds_alternative<replicated::change_review>(x.change.what)) {
+    // This may be the way back from a rollout that has not arrived here yet.
+    if (node.cluster && entry && publish.gray.empty() && !x.change.is_confirmed
+        && is_content_of(entry->formal, publish.content))
+      return confirm_first(env, std::move(x));
     // SDKs send the type `text` unless their caller names one.
     auto rollout = effect_on_rollout(node, publish, entry.get(),
                                      !configs::changes_details(publish, entry.get(), false));

@@ -28,7 +28,7 @@ struct propose {
   bool wants_new_rules = false;
   /// The versions that the caller has seen, see `version_set::allows`. Empty for no condition.
   std::string if_version{};
-  /// Set by the `store` when it has all changes that were acknowledged before this one.
+  /// This node has applied all changes that were acknowledged before this one.
   bool is_confirmed = false;
 };
 
