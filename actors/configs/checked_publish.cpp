@@ -153,9 +153,9 @@ void send_checked(const api_environment& env, checked_publish x) {
     if (node.cluster && entry && publish.gray.empty() && !x.change.is_confirmed
         && is_content_of(entry->formal, publish.content))
       return confirm_first(env, std::move(x));
-    // SDKs send the type `text` unless their caller names one.
-    auto rollout = effect_on_rollout(node, publish, entry.get(),
-                                     !configs::changes_details(publish, entry.get(), false));
+    bool edits_details =
+      configs::changes_details(publish, entry.get(), !x.change.if_version.empty());
+    auto rollout = effect_on_rollout(node, publish, entry.get(), !edits_details);
     if (auto* direct = std::get_if<replicated::change_config>(&x.change.what))
       rollout.mark(std::get<configs::publish>(direct->what));
     else

@@ -317,7 +317,7 @@ result apply_with_details(config_state& state, change x, std::int64_t at_ms) {
                  : apply(state, std::move(x), at_ms);
 }
 
-bool changes_details(const publish& x, const config_entry* entry, bool counts_text) {
+bool changes_details(const publish& x, const config_entry* entry, bool counts_defaults) {
   const auto* gray = entry ? entry->gray(x.gray) : nullptr;
   if (!entry || (!gray && !x.gray.empty()))
     return false;
@@ -326,10 +326,10 @@ bool changes_details(const publish& x, const config_entry* entry, bool counts_te
            auto& [name, value] = given;
            if (name == "type")
              return known_type(value) != known.type()
-                    && (counts_text || known_type(value) != "text");
+                    && (counts_defaults || known_type(value) != "text");
            bool is_detail = name == rule_detail || name == priority_detail
                             || std::ranges::count(detail_names, name) > 0;
-           return is_detail && value != known.detail(name);
+           return is_detail && value != known.detail(name) && (counts_defaults || !value.empty());
          });
 }
 

@@ -193,7 +193,8 @@ result apply_with_details(config_state& state, change x, std::int64_t at_ms);
 
 /// Whether `x` changes a detail or the clients of the version that it replaces.
 /// @param entry may be null
-/// @param counts_text whether a change of the type to `text` counts
-bool changes_details(const publish& x, const config_entry* entry, bool counts_text = true);
+/// @param counts_defaults whether the type `text` and empty values count. SDKs and Nacos' calls
+///   send them for details that their callers have not named
+bool changes_details(const publish& x, const config_entry* entry, bool counts_defaults = true);
 
 } // namespace nacre::configs
