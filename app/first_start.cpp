@@ -26,6 +26,12 @@ void refuse_names_as_ids(const import_set& set) {
 /// The copies of Nacos come last: they are what applications have now, while a project's SQL file
 /// has the contents of their first day.
 import_set read_first_data(const options& opts, const std::string& admin_password) {
+  // An earlier start had something to import, and has failed.
+  if (opts.names_database && read_import_paths(opts.initial_import).empty()
+      && !is_nacos_folder(opts.data_dir))
+    throw import_error("the settings name a database of Nacos, and there is nothing to import. To "
+                       "change that, "
+                       + std::string(remedy_for_database));
   import_set set;
   for (auto& x : read_import_paths(opts.initial_import)) {
     auto found = read_path(x.path, x.place);
