@@ -69,7 +69,8 @@ void open_store(node_context& context) {
   auto found = disk->load();
   if (found)
     check_contents(*found);
-  if (found && opts.mode != node_mode::cluster
+  bool has_group = found && found->identity.group != 0;
+  if (has_group && opts.mode != node_mode::cluster
       && found->member.group().voters != std::vector{found->identity.self})
     throw store_error(opts.data_dir.string()
                       + " belongs to a cluster, and this node alone can't form its majority. Start "

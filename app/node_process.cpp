@@ -227,7 +227,8 @@ bool node_process::start() {
       return false;
   }
   open_store(*context_);
-  first_start_.emplace(context_, !context_->store.read_from_disk, first_admin_.password());
+  const auto& found = context_->store.read_from_disk;
+  first_start_.emplace(context_, !found || found->identity.group == 0, first_admin_.password());
   history_.emplace(context_->naming.history, opts.data_dir);
   time_.emplace(context_);
   services_.emplace(context_);
