@@ -164,6 +164,9 @@ void restore(cli::call& c) {
     throw cli::failure(*lack
                        + ", so nothing was restored. Use another backup, or pass --incomplete");
   c.out << "restored to " << name << '\n';
+  if (gaps.failed_drafts > 0)
+    c.out << "scheduled drafts that won't be published: " << gaps.failed_drafts
+          << ". nacre drafts --all lists them as failed\n";
 }
 
 void check(cli::call& c) {

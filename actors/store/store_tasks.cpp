@@ -318,16 +318,19 @@ store_gaps write_backup(const sound_store& from, const scratch_folder& scratch,
 }
 
 /// Somebody may have rejected or withdrawn these drafts after the backup.
-void fail_overdue_drafts(replicated_state& state, const store_identity& identity, wall_time now) {
-  replicated::request x{.session = identity.self, .by = {}, .at_ms = to_ms(now), .what = {}};
+std::size_t fail_scheduled_drafts(replicated_state& state, const store_identity& identity,
+                                  wall_time now) {
+  replicated::request x{.session = identity.self, .by = {}, .what = {}};
   auto reviews = state.reviews();
   for (auto& [id, draft] : reviews.drafts)
-    if (draft->at == config_draft::stage::scheduled && draft->publish_ms <= x.at_ms) {
+    if (draft->at == config_draft::stage::scheduled) {
+      x.at_ms = std::max(to_ms(now), draft->publish_ms); // only a due draft can fail
       x.answered_below = ++x.number;
       x.what = replicated::change_review{
-        reviews::publish_due{id, "its time had passed when a backup was restored"}};
+        reviews::publish_due{id, "it was scheduled in a backup that has been restored"}};
       state.apply(x, 0);
     }
+  return x.number;
 }
 
 store_gaps restore_into(const fs::path& folder, const fs::path& file,
@@ -339,7 +342,7 @@ store_gaps restore_into(const fs::path& folder, const fs::path& file,
   auto gaps = gaps_of(backup);
   if (!gaps.contents.empty() && how == if_incomplete::refuse)
     return gaps;
-  fail_overdue_drafts(backup.state, identity, now);
+  gaps.failed_drafts = fail_scheduled_drafts(backup.state, identity, now);
   write_fresh_store(fresh.path(), backup, identity);
   for (auto name : {"store.db", "store.db.mark"})
     take_owner_of(folder, fresh.path() / name);

@@ -30,6 +30,8 @@ struct store_gaps {
   bool lacks_history = false;
   /// Whether pages of the database are damaged. A backup or a restore takes what can be read.
   bool is_damaged = false;
+  /// The scheduled drafts that a restore has marked as failed.
+  std::size_t failed_drafts = 0;
 };
 
 /// Whether to write a backup or a new store that lacks current contents. Either way, the caller
@@ -68,7 +70,7 @@ void check_contents(const stored_contents& found);
 /// owner of the folder, even if root restores them.
 /// @param identity random numbers for the new member and its group
 /// @param replace whether an existing store may be replaced
-/// @param now scheduled drafts whose time has passed are marked as failed
+/// @param now for the scheduled drafts, which are marked as failed
 store_gaps restore_store(const std::filesystem::path& file, const std::filesystem::path& folder,
                          const store_identity& identity, bool replace,
                          if_incomplete how = if_incomplete::refuse, wall_time now = {});

@@ -464,7 +464,7 @@ TEST_CASE("a restore fails the scheduled drafts whose time has passed, and no ot
   std::vector<stage> stages;
   for (std::uint64_t id = 1; id <= 4; ++id)
     stages.push_back(restored.reviews().drafts.at(id)->at);
-  CHECK((stages == std::vector{stage::failed, stage::failed, stage::scheduled, stage::pending}));
+  CHECK((stages == std::vector{stage::failed, stage::failed, stage::failed, stage::pending}));
   CHECK(restored.configs().entries.empty());
 }
 
