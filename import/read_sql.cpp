@@ -103,12 +103,16 @@ void refuse_dependent(const sql_database& tables, bool follows_another) {
                                  + join_the_files);
 }
 
-/// A schema has no configurations, and a file that adds some has no definition and no accounts.
+/// A schema has no configurations and at most one user. A file that adds configurations has no
+/// definition and no accounts.
 bool is_complete_dump(sql_database& tables) {
   auto configs = tables.find("config_info");
-  return configs != tables.end() && !configs->second.rows.empty()
-         && (!configs->second.defined.empty()
-             || (!tables["users"].rows.empty() && !tables["roles"].rows.empty()));
+  if (configs == tables.end())
+    return false;
+  bool is_defined = !configs->second.defined.empty();
+  if (configs->second.rows.empty())
+    return is_defined && tables["users"].rows.size() > 1;
+  return is_defined || (!tables["users"].rows.empty() && !tables["roles"].rows.empty());
 }
 
 /// Merging would bring back what was removed between the two, and nothing says which is newer.
