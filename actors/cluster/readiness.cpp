@@ -131,7 +131,10 @@ obstacle why_no_configs(const node_context& node) {
                                         : obstacle::none;
 }
 
-bool may_be_outdated(const node_context& node) { return node.cluster && !node.store.was_current; }
+bool may_be_outdated(const node_context& node) {
+  return node.cluster
+         && (!node.store.is_current || node.cluster->pauses.is_catching_up(node.clock.steady()));
+}
 
 obstacle why_no_bridges(const node_context& node) {
   auto why = why_no_requests(node);

@@ -48,13 +48,13 @@ obstacle why_no_requests(const node_context& node);
 /// replicated state.
 obstacle why_no_configs(const node_context& node);
 
-/// Whether this member has had no leader since its start. It serves the configurations that it has,
-/// so that applications can start. But it must not say that one is missing or has changed: running
-/// applications may have a newer state.
+/// Whether this member has had no leader since its start or a pause, or none for a while. It serves
+/// the configurations that it has, so that applications can start. But it must not say that one is
+/// missing or has changed: running applications may have a newer state.
 bool may_be_outdated(const node_context& node);
 
 inline constexpr std::string_view existence_unknown =
-  "this node has had no Raft leader since its start, so it may lack recent changes";
+  "this node has been without a Raft leader, so it may lack recent changes";
 
 /// Bridges copy only this site's data, so they don't wait for other sites.
 obstacle why_no_bridges(const node_context& node);

@@ -46,8 +46,9 @@ struct store_part {
   cell<store_view_ptr> view;
   /// True once queries return the committed state known to this node.
   std::atomic<bool> is_shown{false};
-  /// True once queries have included all that a leader had committed. It stays true.
-  std::atomic<bool> was_current{false};
+  /// True once queries have included all that a leader had committed. False again after a
+  /// pause, or a time without a leader.
+  std::atomic<bool> is_current{false};
   /// The log index of the state that was last sent to the `state_publisher`.
   std::atomic<std::uint64_t> published_index{0};
   /// A copy of `store_view::standing` that requests can read without a lock.

@@ -69,10 +69,16 @@ std::string store_state::address_of(raft::member_id x) const {
 }
 
 void store_state::note_participation(steady_time now) {
-  caught_up = caught_up || (leader() != raft::nobody && has_caught_up_at(seen_index()));
-  bool is_sure = caught_up || !holds(store_rule::doubt_without_leader);
-  if (members && is_sure && !context->store.was_current.exchange(true))
+  bool follows = leader() != raft::nobody && has_caught_up_at(seen_index());
+  caught_up = caught_up || follows;
+  // The others may have gone on without it, and their clients may come here.
+  bool may_have_missed =
+    facts.is_leaderless || (members && context->cluster->pauses.is_catching_up(now));
+  bool is_sure = (follows && !may_have_missed) || !holds(store_rule::doubt_without_leader);
+  if (members && is_sure && !context->store.is_current.exchange(true))
     self->send(context->configs.listeners.get(), became_current{});
+  else if (!is_sure && may_have_missed)
+    context->store.is_current = false;
   if (!members) {
     context->store.standing = store_standing::current;
     return;

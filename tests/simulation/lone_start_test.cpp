@@ -107,7 +107,7 @@ TEST_CASE("a node that starts alone serves what it has, but calls nothing missin
     CAPTURE(path);
     auto answer = cluster.query(2, path);
     CHECK(answer.status == 503);
-    CHECK(has(body_of(answer), "has had no Raft leader since its start"));
+    CHECK(has(body_of(answer), "has been without a Raft leader"));
   }
   cluster.regain_leader();
   CHECK(body_of(cluster.query(1)) == "new");
