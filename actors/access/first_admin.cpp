@@ -5,6 +5,7 @@
 
 #include "actors/access/local_credential.hpp"
 #include "actors/base/joined_tickets.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "config/config_error.hpp"
 #include "config/secret_file.hpp"
 #include "logging/logs.hpp"
@@ -65,7 +66,11 @@ bool awaits_first_admin(const node_context& node) {
 
 void first_admin::update() {
   auto& access = node_->access.table;
-  bool is_shown = node_->store.is_shown;
+  auto now = node_->clock.steady();
+  // A node that lists only itself may be listed by a cluster, which it can only join without data.
+  bool may_be_called = node_->cluster && node_->cluster->now()->members().size() == 1
+                       && awaits_first_admin(*node_) && now - started_ < creation_timeout;
+  bool is_shown = node_->store.is_shown && !may_be_called;
   bool knows_users = is_shown && !node_->store.awaits_import();
   bool is_awaited = awaits_first_admin(*node_);
   if (!access.is_enabled() || access.now().view.has_admin() || is_awaited)
@@ -74,7 +79,6 @@ void first_admin::update() {
     create_file();
   if (is_awaited && knows_users && access.is_complete())
     propose();
-  auto now = node_->clock.steady();
   if (is_awaited && is_shown && missed_ == never)
     missed_ = now;
   is_settled_ = is_settled_ || (is_shown && (!is_awaited || now - missed_ >= creation_timeout));

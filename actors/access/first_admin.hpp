@@ -44,6 +44,7 @@ private:
   const node_context_ptr node_;
   const std::filesystem::path file_;
   const std::string password_;
+  const steady_time started_ = node_->clock.steady();
   steady_time proposed_ = never;
   /// When this node first served without the administrator that it has to create.
   steady_time missed_ = never;
