@@ -106,6 +106,8 @@ std::string remedy_for_stopped(const node_context& node, const std::string& memb
   // `nacre store remove` fails for a node that has never joined, or is already removed.
   bool has_no_vote = group && !group->leader.empty() && group->voters.size() == group->voter_count
                      && std::ranges::all_of(group->voters, is_another);
+  if (group && group->group == 0)
+    return "start it";
   // After a restore, the other members have no vote once the restored node is the leader.
   if (has_no_vote)
     return "start it. If you have restored a backup on another node, move the files store.db* out "
@@ -126,7 +128,8 @@ void add_store_problems(std::vector<problem>& all, const node_context& node,
                    std::string(disk_remedy)});
   if (!group.problem.empty() && !is_about_disk)
     all.push_back({"store-problem", true, self, group.problem, group.remedy});
-  if (group.problem.empty() && !group.leads_here && group.leader.empty())
+  // A node without a group reports what it waits for.
+  if (group.problem.empty() && group.group != 0 && !group.leads_here && group.leader.empty())
     all.push_back(missing_leader(group, self));
   if (group.lost_leaderships > lost_leaderships_max)
     all.push_back(unstable_leader(group, self, node.options.cluster.election_timeout));
