@@ -49,6 +49,7 @@ add_program(process system.process.process_test process QUICK OPTIONS ${test_nod
 add_program(inspector system.inspector.inspector_test process QUICK OPTIONS ${test_node})
 add_program(openapi system.openapi.openapi_test process QUICK OPTIONS ${test_node})
 add_program(review system.review.review_test process QUICK)
+add_program(changes system.changes.changes_test process QUICK)
 add_program(publishing system.publishing.publishing_test process QUICK)
 add_program(import system.imports.import_test process QUICK)
 add_program(container system.container.container_test process QUICK)
@@ -176,6 +177,7 @@ add_program(upgrade_logins system.cluster.older_logins_test upgrade TIMEOUT 3600
 add_program(upgrade_database system.cluster.older_database_test upgrade TIMEOUT 3600)
 add_program(upgrade_login_options system.package.login_options_test upgrade TIMEOUT 3600)
 add_program(upgrade_rollouts system.publishing.older_member_test upgrade TIMEOUT 3600)
+add_program(upgrade_changes system.changes.changes_test upgrade TIMEOUT 3600 OPTIONS --upgrade)
 add_program(go_back data.go_back upgrade TIMEOUT 3600)
 
 # --- peers ---
