@@ -47,6 +47,7 @@ add_program(container_restore system.container.restore_test process)
 add_program(statefulset system.cluster.statefulset_test process QUICK)
 add_program(process system.process.process_test process QUICK OPTIONS ${test_node} --timed skip)
 add_program(inspector system.inspector.inspector_test process QUICK OPTIONS ${test_node})
+add_program(overrides system.overrides.overrides_test process)
 add_program(openapi system.openapi.openapi_test process QUICK OPTIONS ${test_node})
 add_program(review system.review.review_test process QUICK)
 add_program(changes system.changes.changes_test process QUICK)
@@ -178,6 +179,7 @@ add_program(upgrade_database system.cluster.older_database_test upgrade TIMEOUT 
 add_program(upgrade_login_options system.package.login_options_test upgrade TIMEOUT 3600)
 add_program(upgrade_rollouts system.publishing.older_member_test upgrade TIMEOUT 3600)
 add_program(upgrade_changes system.changes.changes_test upgrade TIMEOUT 3600 OPTIONS --upgrade)
+add_program(upgrade_overrides system.overrides.overrides_test upgrade TIMEOUT 3600 OPTIONS --upgrade)
 add_program(go_back data.go_back upgrade TIMEOUT 3600)
 
 # --- peers ---

@@ -1,9 +1,7 @@
 """The script and the Kubernetes hook of docs/deployments.md replace providers under calls: see README.md."""
 
 import pathlib
-import re
 import signal
-import textwrap
 
 from tests.clients.apps import stacks
 from tests.clients.apps.stacks import START_S
@@ -15,8 +13,8 @@ from tests.harness.nodes import AUTH_ON, INSTANCE, Node, command_environment, li
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main, require
 from tests.harness.report import Report
+from tests.system.overrides.guide import PAGE, held, hook_of_the_page, script_of_the_page
 
-PAGE = "deployments.md"
 STACKS = {"spring": stacks.SpringWithCache, "dubbo": stacks.Dubbo}
 # As in the page.
 NODES, NODE_PORT, APPLICATIONS = ("10.0.0.11", "10.0.0.12", "10.0.0.13"), 8848, "10.0.1.12"
@@ -32,21 +30,6 @@ CONTROL_ATTEMPTS = 3
 # A service without applications.
 LONELY = stacks.Service("lonely", stacks.GROUP)
 NO_HEARTBEATS = "preserved.heart.beat.timeout=3600000,preserved.ip.delete.timeout=3600000"
-
-
-def script_of_the_page():
-    script, _usage = blocks_in(PAGE, "The script")
-    return script
-
-
-def hook_of_the_page():
-    [pod] = blocks_in(PAGE, "In Kubernetes")
-    return textwrap.dedent(re.search(r"- sh\n +- -c\n +- \|\n(.*)", pod, re.DOTALL)[1])
-
-
-def held(name):
-    """A command that announces itself with a file, and ends when the test removes it."""
-    return f"touch {name}; while [ -e {name} ]; do sleep 0.1; done"
 
 
 class Job:

@@ -24,6 +24,7 @@ OFFLINE_ENDS_WITHIN_S = 120 + TIMEOUT_S
 REFUSED = 1
 LONGEST_RETRY_PAUSE_S = 2
 # Each consumer makes this many calls while a provider is stopped, and to each version of each provider.
+REASON = ("--reason", "deployment")
 MANY_CALLS = 30
 
 
@@ -62,7 +63,7 @@ class Scene:
         return running[self.providers.index(provider) % len(running)]
 
     def try_offline(self, provider):
-        command = Command(self.node_for(provider), "offline", NAME, provider.address, "--wait")
+        command = Command(self.node_for(provider), "offline", NAME, provider.address, "--wait", *REASON)
         return PROCESSES.wait(command.process, OFFLINE_ENDS_WITHIN_S), command
 
     def offline(self, provider):
@@ -91,7 +92,7 @@ class Scene:
         provider.stop()
         self.await_calls(MANY_CALLS)
         provider.start()
-        Command(self.node_for(provider), "overrides", NAME, "--clear", provider.address).ends()
+        Command(self.node_for(provider), "overrides", NAME, "--clear", provider.address, *REASON).ends()
 
     def replace_in_turn(self, take_offline):
         for x in self.providers:
