@@ -40,14 +40,14 @@ operations:
   - routes:
       POST /v3/admin/ai/agentspecs/upload: uploadAgentSpecV3
       POST /v3/console/ai/agentspecs/upload: uploadAgentSpecConsoleV3
-    parameters: [file!, namespaceId, overwrite.draft, targetVersion, commitMsg]
+    parameters: [file!, namespaceId, overwrite.draft, targetVersion, commitMsg, ifVersion.unversioned]
     returns: {type: string, description: The name in the archive.}
 
   - routes:
       POST /v3/admin/ai/agentspecs/submit: submitAgentSpecV3
       POST /v3/console/ai/agentspecs/submit: submitAgentSpecConsoleV3
     description: Clients get the version at once. Nothing is scanned.
-    parameters: [agentSpec, version.submitted, updateLatestLabel]
+    parameters: [agentSpec, version.submitted, updateLatestLabel, ifVersion.unversioned]
     returns: {type: string, description: The version that is now online.}
 
   - routes:
@@ -55,7 +55,7 @@ operations:
       POST /v3/console/ai/agentspecs/publish: publishAgentSpecConsoleV3
       POST /v3/admin/ai/agentspecs/force-publish: forcePublishAgentSpecV3
       POST /v3/console/ai/agentspecs/force-publish: forcePublishAgentSpecConsoleV3
-    parameters: [agentSpec, version!, updateLatestLabel]
+    parameters: [agentSpec, version!, updateLatestLabel, ifVersion.label]
     returns: ok
 
   - routes:
@@ -63,25 +63,37 @@ operations:
       POST /v3/console/ai/agentspecs/offline: takeAgentSpecOfflineConsoleV3
       POST /v3/admin/ai/agentspecs/online: putAgentSpecOnlineV3
       POST /v3/console/ai/agentspecs/online: putAgentSpecOnlineConsoleV3
-    parameters: [agentSpec, onlineSwitch]
+    parameters: [agentSpec, onlineSwitch, ifVersion.unversioned]
     returns: ok
 
   - routes:
       PUT /v3/admin/ai/agentspecs/labels: setAgentSpecLabelsV3
       PUT /v3/console/ai/agentspecs/labels: setAgentSpecLabelsConsoleV3
-    parameters: [agentSpec, labels.versions!]
+    parameters: [agentSpec, labels.versions!, ifVersion.unversioned]
     returns: ok
+
+  - routes:
+      PUT /v3/admin/ai/agentspecs/label: setAgentSpecLabelV3
+      PUT /v3/console/ai/agentspecs/label: setAgentSpecLabelConsoleV3
+    parameters: [agentSpec, label.changed!, version!, ifVersion.label]
+    returns: {type: boolean, example: true}
+
+  - routes:
+      DELETE /v3/admin/ai/agentspecs/label: deleteAgentSpecLabelV3
+      DELETE /v3/console/ai/agentspecs/label: deleteAgentSpecLabelConsoleV3
+    parameters: [agentSpec, label.changed!, ifVersion.label]
+    returns: {type: boolean, example: true}
 
   - routes:
       PUT /v3/admin/ai/agentspecs/biz-tags: setAgentSpecTagsV3
       PUT /v3/console/ai/agentspecs/biz-tags: setAgentSpecTagsConsoleV3
-    parameters: [agentSpec, bizTags.stored]
+    parameters: [agentSpec, bizTags.stored, ifVersion.unversioned]
     returns: ok
 
   - routes:
       PUT /v3/admin/ai/agentspecs/scope: setAgentSpecScopeV3
       PUT /v3/console/ai/agentspecs/scope: setAgentSpecScopeConsoleV3
-    parameters: [agentSpec, scope.public!]
+    parameters: [agentSpec, scope.public!, ifVersion.unversioned]
     returns: ok
 
   - routes:
@@ -90,5 +102,5 @@ operations:
       DELETE /v3/admin/ai/agentspecs: deleteAgentSpecV3
       DELETE /v3/console/ai/agentspecs: deleteAgentSpecConsoleV3
     description: Refuses a request with a `version`.
-    parameters: [agentSpec, version.refused]
+    parameters: [agentSpec, version.refused, ifVersion.unversioned]
     returns: ok

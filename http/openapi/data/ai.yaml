@@ -27,6 +27,7 @@ parameters:
     type: string
     in: header
     description: Changes the server only if a read of it would still return this header.
+  ifVersion: {type: string, description: "Like `casMd5`, with the conflict of other calls with `ifVersion`."}
   agentName: {type: string, example: planner, description: The name of the agent.}
   agentName.filter: {type: string, description: Only agents with this name.}
   agentName.fallback: {type: string, description: "Selects the permission to check, if the card has no name."}
@@ -56,19 +57,19 @@ operations:
   - routes:
       POST /v3/admin/ai/mcp: createMcpServerV3
       POST /v3/console/ai/mcp: createMcpServerConsoleV3
-    parameters: [release]
+    parameters: [release, ifVersion.unversioned]
     returns: {type: string, description: The ID of the server.}
 
   - routes:
       PUT /v3/admin/ai/mcp: updateMcpServerV3
       PUT /v3/console/ai/mcp: updateMcpServerConsoleV3
-    parameters: [release, latest, casMd5]
+    parameters: [release, latest, casMd5, ifVersion]
     returns: ok
 
   - routes:
       DELETE /v3/admin/ai/mcp: deleteMcpServerV3
       DELETE /v3/console/ai/mcp: deleteMcpServerConsoleV3
-    parameters: [namespaceId, mcpName, mcpId, version.removed]
+    parameters: [namespaceId, mcpName, mcpId, version.removed, ifVersion]
     returns: ok
 
   - routes:
@@ -98,11 +99,11 @@ operations:
       POST /v3/console/ai/a2a: createAgentConsoleV3
       PUT /v3/admin/ai/a2a: updateAgentV3
       PUT /v3/console/ai/a2a: updateAgentConsoleV3
-    parameters: [agentCard!, namespaceId, registrationType, setAsLatest, agentName.fallback]
+    parameters: [agentCard!, namespaceId, registrationType, setAsLatest, agentName.fallback, ifVersion.unversioned]
     returns: ok
 
   - routes:
       DELETE /v3/admin/ai/a2a: deleteAgentV3
       DELETE /v3/console/ai/a2a: deleteAgentConsoleV3
-    parameters: [agentName!, namespaceId, version.removed]
+    parameters: [agentName!, namespaceId, version.removed, ifVersion.unversioned]
     returns: ok

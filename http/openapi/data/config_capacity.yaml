@@ -24,7 +24,8 @@ operations:
       POST /v1/cs/capacity: setConfigCapacityV1
       POST /v3/admin/cs/capacity: setConfigCapacityV3
     description: At least one limit must be greater than 0.
-    parameters: [groupName, namespaceId, quota, maxSize, maxAggrCount, maxAggrSize, configAliases]
+    parameters: [groupName, namespaceId, quota, maxSize, maxAggrCount, maxAggrSize, configAliases,
+                 ifVersion.unversioned]
     returns: {type: boolean}
     example: true
 

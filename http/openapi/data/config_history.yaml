@@ -4,6 +4,7 @@ parameters:
   nid.optional: {type: integer, format: int64, description: Shows the change with this `id` instead of the list.}
   id: {type: integer, format: int64, example: 1, description: "The `id` of the configuration, not that of a change."}
   pageSize: {type: integer, default: 100, description: "The number of changes per page, up to 500."}
+  withVersion: {type: boolean, default: false, description: Adds the application of both versions.}
   betaIps:
     type: string
     in: header
@@ -76,13 +77,13 @@ operations:
 
   - routes:
       GET /v2/cs/history/detail: compareConfigVersionsV2
-    parameters: [configKeyV2, nid!]
+    parameters: [configKeyV2, nid!, withVersion]
     returns: {$ref: ConfigChangeComparison}
 
   - routes:
       GET /v3/admin/cs/history/detail: compareConfigVersionsV3
       GET /v3/console/cs/history/diff: compareConfigVersionsConsoleV3
-    parameters: [configKeyV3, nid!]
+    parameters: [configKeyV3, nid!, withVersion]
     returns: {$ref: ConfigChangeComparison}
 
   - routes:
@@ -124,6 +125,6 @@ operations:
       POST /nacre/admin/configs/restore: restoreConfig
       POST /nacre/admin/configs/rollback: rollBackConfig
     parameters: [dataId!, group!, namespaceId.config, nid!, message.config, groupName.forGroup, tenant.forNamespaceId,
-                 configAuthor, casMd5.configHeader, betaIps]
-    returns: {type: boolean}
+                 configAuthor, casMd5.configHeader, betaIps, ifVersion]
+    returns: {description: "`true`, or with `ifVersion` a `ConfigChangeNumber`."}
     example: true

@@ -114,6 +114,8 @@ schemas:
       originalMd5: {type: string}
       originalEncryptedDataKey: {type: string}
       originalExtInfo: {type: string}
+      originalAppName: {type: string, description: Only with `withVersion`.}
+      updatedAppName: {type: string, description: Only with `withVersion`.}
       updatedContent: {type: string}
       updatedMd5: {type: string}
       updatedEncryptedDataKey: {type: string}

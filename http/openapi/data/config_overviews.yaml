@@ -53,6 +53,7 @@ schemas:
       modifiedBy: {type: string, nullable: true}
       modifiedFrom: {type: string, nullable: true}
       modifiedAt: {type: integer, format: int64, description: Milliseconds since 1970.}
+      version: {type: string, nullable: true, description: Null if only gray versions exist.}
       gray: {type: array, items: {$ref: GrayOverview}}
       line: {type: string}
       lineNumber: {type: integer}
@@ -62,6 +63,7 @@ schemas:
       name: {type: string}
       clients: {type: string}
       rule: {type: string}
+      version: {type: string}
   SyntaxCheck:
     type: object
     required: [format, byType, checked, broken, line, column, reason, refuses, message]

@@ -22,7 +22,7 @@ parameters:
   grayName: {type: string, description: "The gray version to remove, with `action=remove`."}
   beta: {type: boolean, description: A removal refuses it. Use `grayName=beta`.}
   id: {type: integer, format: int64, example: 1, description: The number of the draft.}
-  digest: {type: string, example: DIGEST_OF_THE_COMPARISON, description: The `digest` that `compareDraft` returned.}
+  digest: {type: string, description: The `digest` that `compareDraft` returned. Required unless `ifVersion` has it.}
   reason: {type: string, description: "Why the draft is rejected, in up to 256 characters."}
 
 schemas:
@@ -40,12 +40,12 @@ operations:
   - routes:
       PUT /nacre/admin/review: enableReview
     description: The status is 409 if authentication is off.
-    parameters: [namespaceId, exemptUsers, exemptGroups]
+    parameters: [namespaceId, exemptUsers, exemptGroups, ifVersion]
     returns: {$ref: ReviewChange}
 
   - routes:
       DELETE /nacre/admin/review: disableReview
-    parameters: [namespaceId]
+    parameters: [namespaceId, ifVersion]
     returns: {$ref: ReviewChange}
 
   - routes:
@@ -56,7 +56,7 @@ operations:
       POST /nacre/admin/drafts: submitDraft
     parameters: [configKeyAdmin, action, content, message.config, publishAt, publishIn, type.config, betaIps,
                  tag.configWrite, grayName, casMd5.config, force.config, configDetails, configAliases, beta,
-                 grayRuleExp.refused, grayMatchRuleExp.refused]
+                 grayRuleExp.refused, grayMatchRuleExp.refused, ifVersion]
     returns: {type: object}
 
   - routes:
@@ -69,17 +69,17 @@ operations:
       POST /nacre/admin/drafts/approve: approveDraft
     description: >-
       Without a time, the one in the draft applies. The caller must be allowed to write the configuration.
-    parameters: [id!, digest!, publishAt, publishIn]
+    parameters: [id!, digest, ifVersion, publishAt, publishIn]
     returns: {type: object}
 
   - routes:
       POST /nacre/admin/drafts/reject: rejectDraft
     description: >-
       The caller must be allowed to write the configuration.
-    parameters: [id!, reason]
+    parameters: [id!, reason, ifVersion.unversioned]
     returns: {type: object}
 
   - routes:
       POST /nacre/admin/drafts/withdraw: withdrawDraft
-    parameters: [id!]
+    parameters: [id!, ifVersion.unversioned]
     returns: {type: object}

@@ -26,20 +26,20 @@ operations:
       POST /nacre/admin/rollouts: startRollout
     parameters: [configKeyAdmin, content.config!, message.config, type.config, casMd5.config, force.config,
                  configDetails, configAliases, configAuthor, betaIps, tag, grayName, grayRuleExp.refused,
-                 grayMatchRuleExp.refused]
+                 grayMatchRuleExp.refused, ifVersion]
     returns: {$ref: RolloutId}
 
   - routes:
       POST /nacre/admin/rollouts/widen: widenRollout
-    parameters: [configKeyAdmin, id!, addresses!, configAliases, configAuthor]
+    parameters: [configKeyAdmin, id!, addresses!, configAliases, configAuthor, ifVersion.unversioned]
     returns: {$ref: RolloutId}
 
   - routes:
       POST /nacre/admin/rollouts/finish: finishRollout
-    parameters: [configKeyAdmin, id!, configAliases, configAuthor]
+    parameters: [configKeyAdmin, id!, configAliases, configAuthor, ifVersion]
     returns: {$ref: RolloutId}
 
   - routes:
       POST /nacre/admin/rollouts/stop: stopRollout
-    parameters: [configKeyAdmin, id!, reason, configAliases, configAuthor]
+    parameters: [configKeyAdmin, id!, reason, configAliases, configAuthor, ifVersion.unversioned]
     returns: {$ref: RolloutId}

@@ -70,6 +70,7 @@ schemas:
       configTags: {type: string, nullable: true}
       grayName: {type: string}
       grayRule: {type: string, description: "JSON text with `type`, `version`, `expr` and `priority`."}
+      version: {type: string, description: Only with `withVersion`.}
     required: [id, dataId, groupName, namespaceId, md5]
     description: Lists have only some of the fields. Only gray versions have `grayName` and `grayRule`.
   ClientConfig:

@@ -2,6 +2,7 @@
 parameters:
   file: {type: string, format: binary, description: "A ZIP archive, as an export makes it."}
   overwrite: {type: boolean, default: false, description: Replaces existing configurations that differ.}
+  ifVersion.digest: {type: string, description: "Like `digest`, with the conflict of other calls with `ifVersion`."}
   namespaceId.audited: {type: string, hidden: true, description: Only copied to the audit log.}
   tenant.audited: {type: string, hidden: true, description: Only copied to the audit log.}
   namespace.audited: {type: string, hidden: true, description: Only copied to the audit log.}
@@ -91,8 +92,8 @@ operations:
   - routes:
       POST /nacre/admin/import: importData
     description: Only administrators can upload an SQL file. The command `nacre import` sends JSON.
-    parameters: [preview.configs, overwrite, digest.configs, namespaceId.audited, tenant.audited, namespace.audited,
-                 policy.audited]
+    parameters: [preview.configs, overwrite, digest.configs, ifVersion.digest, namespaceId.audited, tenant.audited,
+                 namespace.audited, policy.audited]
     body:
       # With JSON first, the generated Java client doesn't compile.
       multipart/form-data:

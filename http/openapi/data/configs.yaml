@@ -13,7 +13,7 @@ parameters:
   grayType: {type: string, enum: [tagv2], default: tagv2, description: The kind of the rule.}
   grayVersion: {type: string, default: "1.1.0", description: The syntax of the rule. `1.0.0` allows only one condition.}
   grayPriority: {type: integer, default: 0, description: "If several rules match a client, the highest priority wins."}
-  removal: [configAuthor, casMd5.configHeader]
+  removal: [configAuthor, casMd5.configHeader, ifVersion]
 
 operations:
   - routes:
@@ -31,7 +31,7 @@ operations:
   - routes:
       GET /v3/admin/cs/config: getConfigV3
       GET /v3/console/cs/config: getConfigConsoleV3
-    parameters: [configKeyV3]
+    parameters: [configKeyV3, withVersion]
     returns: {$ref: ConfigV3}
 
   - routes:
@@ -64,7 +64,7 @@ operations:
 
   - routes:
       PUT /v3/admin/cs/config/metadata: updateConfigDetailsV3
-    parameters: [configKeyV3, desc.config, configTags.config]
+    parameters: [configKeyV3, desc.config, configTags.config, ifVersion.unversioned]
     returns: {type: boolean}
     example: true
 
@@ -87,14 +87,14 @@ operations:
     description: >-
       The IDs can be in any namespace. Those that the caller may not write are skipped without an error. The caller
       also needs write permission for all configurations in `namespaceId`.
-    parameters: [ids!, configNamespace, configAuthor]
+    parameters: [ids!, configNamespace, configAuthor, ifVersion.unversioned]
     returns: {type: boolean}
     example: true
 
   - routes:
       GET /v3/admin/cs/config/beta: getBetaConfigV3
       GET /v3/console/cs/config/beta: getBetaConfigConsoleV3
-    parameters: [configKeyV3]
+    parameters: [configKeyV3, withVersion]
     returns: {$ref: ConfigV3}
 
   - routes:
@@ -107,7 +107,7 @@ operations:
   - routes:
       GET /v3/admin/cs/config/gray: getGrayConfigV3
       GET /v3/console/cs/config/gray: getGrayConfigConsoleV3
-    parameters: [configKeyV3, grayName!]
+    parameters: [configKeyV3, grayName!, withVersion]
     returns: {$ref: ConfigV3}
 
   - routes:

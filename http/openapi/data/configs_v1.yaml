@@ -12,6 +12,7 @@ parameters:
   exportV2: {type: boolean, description: "Like `export`, but the archive has the details in `.metadata.yml`."}
   import: {type: boolean, in: query, description: Imports an uploaded archive instead.}
   clone: {type: boolean, in: query, description: Copies the configurations that a JSON body lists instead.}
+  withVersion.ignored: {type: boolean, hidden: true, description: Has no effect here.}
   delType: {type: string, description: "With `ids`, deletes the configurations in the parameter `ids` instead."}
   ids: {type: string, description: "The IDs for `delType=ids`, separated by commas."}
 
@@ -47,7 +48,7 @@ operations:
       Details that the request lacks stay as they are,
       except `encryptedDataKey`. A wrong `casMd5` gives `false` with the status 500.
       `import=true` and `clone=true` take the bodies of `importConfigsV3` and `cloneConfigsV3` instead of the form.
-    parameters: [configKeyV1, configPublish, import, clone, configTransfer]
+    parameters: [configKeyV1, configPublish, import, clone, configCopy]
     responses:
       "200":
         description: "`true`, or a `RestResult` with the report of an import or a clone."
@@ -62,7 +63,7 @@ operations:
   - routes:
       DELETE /v1/cs/configs: deleteConfigV1
     description: "`delType=ids` needs neither `dataId` nor `group`, and ignores them."
-    parameters: [configKeyV1, tag.configWrite, beta, delType, ids, configAuthor, casMd5.configHeader]
+    parameters: [configKeyV1, tag.configWrite, beta, delType, ids, configAuthor, casMd5.configHeader, ifVersion]
     responses:
       "200":
         description: "`true`, which `beta` and `delType` wrap in a `RestResult`."
@@ -76,5 +77,5 @@ operations:
 
   - routes:
       GET /v1/cs/configs/catalog: getConfigDetailsV1
-    parameters: [configKeyV1]
+    parameters: [configKeyV1, withVersion.ignored]
     returns: {$ref: ConfigDetailsV1}

@@ -57,6 +57,7 @@ schemas:
     required: [error]
     properties:
       error: {type: string}
+      code: {type: integer, description: 20005 for a conflict with `ifVersion`.}
       status: {type: integer}
       message: {type: string}
       path: {type: string}

@@ -42,14 +42,14 @@ operations:
       PUT /v1/ns/health: setHealthV1
       PUT /v1/ns/health/instance: setInstanceHealthV1
     description: The health check of the cluster must have the type `NONE`.
-    parameters: [serviceV1, ip!, port!, healthy!, clusterName.instance, valid]
+    parameters: [serviceV1, ip!, port!, healthy!, clusterName.instance, valid, ifVersion.unversioned]
     returns: ok
   - routes:
       PUT /v2/ns/health: setHealthV2
       PUT /v2/ns/health/instance: setInstanceHealthV2
       PUT /v3/admin/ns/health/instance: setInstanceHealthV3
     description: The health check of the cluster must have the type `NONE`.
-    parameters: [serviceV2, ip!, port!, healthy!, clusterName.instance]
+    parameters: [serviceV2, ip!, port!, healthy!, clusterName.instance, ifVersion.unversioned]
     returns: ok
   - routes:
       GET /v1/ns/health/server: getNamingHealthV1

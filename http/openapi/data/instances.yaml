@@ -60,20 +60,20 @@ operations:
   - routes:
       POST /v1/ns/instance: registerInstanceV1
     description: An ephemeral instance then needs a heartbeat every 5 seconds. See `sendHeartbeatV1`.
-    parameters: [instanceV1]
+    parameters: [instanceV1, ifVersion]
     returns: ok
   - routes:
       POST /v2/ns/instance: registerInstanceV2
       POST /v3/admin/ns/instance: registerInstanceV3
     description: An ephemeral instance then needs a heartbeat every 5 seconds.
-    parameters: [instanceV2]
+    parameters: [instanceV2, ifVersion]
     returns: ok
   - routes:
       POST /v3/client/ns/instance: registerInstanceClientV3
     description: >-
       To keep an ephemeral instance, repeat the call every 5 seconds with `heartBeat=true`. If that returns the
       code 21003, with the status 200, register the instance again.
-    parameters: [instanceV2, heartBeat]
+    parameters: [instanceV2, heartBeat, ifVersion]
     returns: {type: string, nullable: true}
     example: ok
 
@@ -93,7 +93,7 @@ operations:
       Replaces the override, which by default outlives the instance by about a minute. Its metadata is added to the
       registered metadata, and that of earlier updates is erased. An omitted `weight` becomes 1 and an omitted
       `enabled` true, so an offline instance gets calls again.
-    parameters: [instanceV1]
+    parameters: [instanceV1, ifVersion.unversioned]
     returns: ok
   - routes:
       PUT /v2/ns/instance: updateInstanceV2
@@ -103,16 +103,17 @@ operations:
       Replaces the override, which by default outlives the instance by about a minute. Its metadata is added to the
       registered metadata, and that of earlier updates is erased. An omitted `weight` becomes 1 and an omitted
       `enabled` true, so an offline instance gets calls again.
-    parameters: [instanceV2]
+    parameters: [instanceV2, ifVersion.unversioned]
     returns: ok
   - routes:
       PATCH /v1/ns/instance: patchInstanceV1
     description: Omitted values stay as they are.
-    parameters: [serviceV1, ip!, port!, clusterV1, weight.patch, enabled.patch, metadata]
+    parameters: [serviceV1, ip!, port!, clusterV1, weight.patch, enabled.patch, metadata, ifVersion.unversioned]
     returns: ok
   - routes:
       PATCH /v2/ns/instance: patchInstanceV2
-    parameters: [serviceWithGroup, ip!, port!, cluster, weight.given!, enabled.given!, metadata.given!]
+    parameters: [serviceWithGroup, ip!, port!, cluster, weight.given!, enabled.given!, metadata.given!,
+                 ifVersion.unversioned]
     envelope: none
     returns: text
     example: ok
@@ -121,7 +122,7 @@ operations:
     description: >-
       Omitted metadata stays as it is. An omitted `weight` or `enabled` is reset, so an offline instance gets calls
       again. To change only one value, use `PATCH /v1/ns/instance`.
-    parameters: [instanceV2]
+    parameters: [instanceV2, ifVersion.unversioned]
     returns: ok
 
   - routes:
@@ -129,7 +130,7 @@ operations:
     description: >-
       Also succeeds if there is no such instance. A running SDK keeps its instance, so stop it or set `enabled=false`
       with an update. Without `ephemeral`, it finds either kind. Weight, state and metadata have no effect.
-    parameters: [instanceV1]
+    parameters: [instanceV1, ifVersion]
     returns: ok
   - routes:
       DELETE /v2/ns/instance: deregisterInstanceV2
@@ -139,18 +140,18 @@ operations:
     description: >-
       Also succeeds if there is no such instance. A running SDK keeps its instance, so stop it or set `enabled=false`
       with an update. Without `ephemeral`, it finds either kind. Weight, state and metadata have no effect.
-    parameters: [instanceV2]
+    parameters: [instanceV2, ifVersion]
     returns: ok
 
   - routes:
       PUT /v1/ns/instance/metadata/batch: addInstanceMetadataV1
       DELETE /v1/ns/instance/metadata/batch: removeInstanceMetadataV1
-    parameters: [serviceV1, metadata.batch!, instances]
+    parameters: [serviceV1, metadata.batch!, instances, ifVersion.unversioned]
     returns: {$ref: UpdatedInstances}
   - routes:
       PUT /v2/ns/instance/metadata/batch: addInstanceMetadataV2
       PUT /v3/admin/ns/instance/metadata/batch: addInstanceMetadataV3
       DELETE /v2/ns/instance/metadata/batch: removeInstanceMetadataV2
       DELETE /v3/admin/ns/instance/metadata/batch: removeInstanceMetadataV3
-    parameters: [serviceV2, metadata.batch!, instances]
+    parameters: [serviceV2, metadata.batch!, instances, ifVersion.unversioned]
     returns: {$ref: UpdatedInstances}

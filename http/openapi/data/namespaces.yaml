@@ -56,6 +56,8 @@ schemas:
       description: {type: string}
       services: {type: integer}
       configurations: {type: integer}
+      drafts: {type: integer, description: The open ones that the caller may read.}
+      version: {type: string, nullable: true}
 
 operations:
   - routes:
@@ -66,20 +68,20 @@ operations:
   - routes:
       POST /v1/console/namespaces: createNamespaceV1
     description: Returns false if the namespace can't be created, for example because its ID is taken.
-    parameters: [namespaceName!, customNamespaceId, namespaceDesc]
+    parameters: [namespaceName!, customNamespaceId, namespaceDesc, ifVersion]
     envelope: none
     returns: {type: boolean, example: true}
   - routes:
       PUT /v1/console/namespaces: updateNamespaceV1
     description: >-
       Returns false if the namespace can't be changed. An omitted description is erased.
-    parameters: [namespace!, namespaceShowName!, namespaceDesc]
+    parameters: [namespace!, namespaceShowName!, namespaceDesc, ifVersion]
     envelope: none
     returns: {type: boolean, example: true}
   - routes:
       DELETE /v1/console/namespaces: deleteNamespaceV1
-    description: Its configurations and services stay.
-    parameters: [namespaceId.given!]
+    description: Its configurations and services stay. With `ifVersion`, they and open drafts are a conflict.
+    parameters: [namespaceId.given!, ifVersion]
     envelope: none
     returns: {type: boolean, example: true}
 
@@ -98,25 +100,25 @@ operations:
   - routes:
       POST /v2/console/namespace: createNamespaceV2
       POST /v3/admin/core/namespace: createNamespaceV3
-    parameters: [namespaceId.new!, namespaceName!, namespaceDesc, customNamespaceId.alias]
+    parameters: [namespaceId.new!, namespaceName!, namespaceDesc, customNamespaceId.alias, ifVersion]
     returns: {type: boolean, example: true}
   - routes:
       POST /v3/console/core/namespace: createNamespaceConsoleV3
-    parameters: [namespaceId.new, namespaceName!, namespaceDesc, customNamespaceId.alias]
+    parameters: [namespaceId.new, namespaceName!, namespaceDesc, customNamespaceId.alias, ifVersion]
     returns: {type: boolean, example: true}
   - routes:
       PUT /v2/console/namespace: updateNamespaceV2
       PUT /v3/admin/core/namespace: updateNamespaceV3
       PUT /v3/console/core/namespace: updateNamespaceConsoleV3
     description: An omitted description is erased.
-    parameters: [namespaceId.given!, namespaceName!, namespaceDesc, customNamespaceId.ignored]
+    parameters: [namespaceId.given!, namespaceName!, namespaceDesc, customNamespaceId.ignored, ifVersion]
     returns: {type: boolean, example: true}
   - routes:
       DELETE /v2/console/namespace: deleteNamespaceV2
       DELETE /v3/admin/core/namespace: deleteNamespaceV3
       DELETE /v3/console/core/namespace: deleteNamespaceConsoleV3
-    description: Its configurations and services stay.
-    parameters: [namespaceId.given!]
+    description: Its configurations and services stay. With `ifVersion`, they and open drafts are a conflict.
+    parameters: [namespaceId.given!, ifVersion]
     returns: {type: boolean, example: true}
   - routes:
       GET /v3/admin/core/namespace/check: checkNamespaceIdV3

@@ -9,6 +9,7 @@ parameters:
   metadata: {type: string, description: "Replaces the metadata part, as a JSON object of strings. `{}` removes it."}
   reason: {type: string, description: "A note of at most 256 bytes. Each reason has its own offline entry."}
   reason.entry: {type: string, description: "With `part=offline`: the reason of the entry."}
+  part.ignored: {type: string, hidden: true, description: Has no effect here.}
   part: {type: string, enum: [offline, online, weight, metadata], description: Removes only this part.}
   release:
     type: boolean
@@ -126,7 +127,8 @@ operations:
   - routes:
       PUT /nacre/admin/overrides: setOverrides
     description: Needs at least one of `enabled`, `weight` and `metadata`. Each changes only its own part.
-    parameters: [target, enabled, weight, metadata, reason, for, preview, groupName.scope, until, release, ifVersion]
+    parameters: [target, enabled, weight, metadata, reason, for, preview, groupName.scope, until, release, ifVersion,
+                 part.ignored]
     returns: {$ref: OverrideReport}
   - routes:
       DELETE /nacre/admin/overrides: removeOverrides

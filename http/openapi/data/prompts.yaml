@@ -9,7 +9,6 @@ parameters:
   targetVersion:
     type: string
     description: "The version, as `x.y.z`. Without it, the highest one with the next patch number, or 0.0.1."
-  label: {type: string, example: stable, description: The name of the label.}
   template: {type: string, example: "You answer questions about {{product}}.", description: The text of the prompt.}
   variables:
     type: string
@@ -63,27 +62,27 @@ operations:
   - routes:
       POST /v3/admin/ai/prompt: addPromptVersionV3
       POST /v3/console/ai/prompt: addPromptVersionConsoleV3
-    parameters: [prompt, version!, content, about]
+    parameters: [prompt, version!, content, about, ifVersion.label]
     returns: {type: boolean, example: true}
 
   - routes:
       POST /v3/admin/ai/prompt/draft: createPromptDraftV3
       POST /v3/console/ai/prompt/draft: createPromptDraftConsoleV3
     description: A prompt has at most one draft. A second one gets 409.
-    parameters: [prompt, targetVersion, content, basedOnVersion, about]
+    parameters: [prompt, targetVersion, content, basedOnVersion, about, ifVersion.unversioned]
     returns: {type: string, description: The version of the draft.}
 
   - routes:
       PUT /v3/admin/ai/prompt/draft: updatePromptDraftV3
       PUT /v3/console/ai/prompt/draft: updatePromptDraftConsoleV3
-    parameters: [prompt, content]
+    parameters: [prompt, content, ifVersion.unversioned]
     returns: ok
 
   - routes:
       POST /v3/admin/ai/prompt/submit: submitPromptV3
       POST /v3/console/ai/prompt/submit: submitPromptConsoleV3
     description: Clients get the version at once. Nothing is scanned.
-    parameters: [prompt, version.submitted, updateLatestLabel]
+    parameters: [prompt, version.submitted, updateLatestLabel, ifVersion.unversioned]
     returns: {type: string, description: The version that is now online.}
 
   - routes:
@@ -91,7 +90,7 @@ operations:
       POST /v3/console/ai/prompt/publish: publishPromptConsoleV3
       POST /v3/admin/ai/prompt/force-publish: forcePublishPromptV3
       POST /v3/console/ai/prompt/force-publish: forcePublishPromptConsoleV3
-    parameters: [prompt, version!, updateLatestLabel]
+    parameters: [prompt, version!, updateLatestLabel, ifVersion.label]
     returns: ok
 
   - routes:
@@ -99,54 +98,54 @@ operations:
       POST /v3/console/ai/prompt/offline: takePromptOfflineConsoleV3
       POST /v3/admin/ai/prompt/online: putPromptOnlineV3
       POST /v3/console/ai/prompt/online: putPromptOnlineConsoleV3
-    parameters: [prompt, onlineSwitch]
+    parameters: [prompt, onlineSwitch, ifVersion.unversioned]
     returns: ok
 
   - routes:
       PUT /v3/admin/ai/prompt/labels: setPromptLabelsV3
       PUT /v3/console/ai/prompt/labels: setPromptLabelsConsoleV3
-    parameters: [prompt, labels.versions!]
+    parameters: [prompt, labels.versions!, ifVersion.unversioned]
     returns: ok
 
   - routes:
       PUT /v3/admin/ai/prompt/biz-tags: setPromptTagsV3
       PUT /v3/console/ai/prompt/biz-tags: setPromptTagsConsoleV3
-    parameters: [prompt, bizTags.stored]
+    parameters: [prompt, bizTags.stored, ifVersion.unversioned]
     returns: ok
 
   - routes:
       PUT /v3/admin/ai/prompt/label: setPromptLabelV3
       PUT /v3/console/ai/prompt/label: setPromptLabelConsoleV3
-    parameters: [prompt, label!, version!]
+    parameters: [prompt, label.changed!, version!, ifVersion.label]
     returns: {type: boolean, example: true}
 
   - routes:
       DELETE /v3/admin/ai/prompt/label: deletePromptLabelV3
       DELETE /v3/console/ai/prompt/label: deletePromptLabelConsoleV3
-    parameters: [prompt, label!]
+    parameters: [prompt, label.changed!, ifVersion.label]
     returns: {type: boolean, example: true}
 
   - routes:
       PUT /v3/admin/ai/prompt/description: setPromptDescriptionV3
       PUT /v3/console/ai/prompt/description: setPromptDescriptionConsoleV3
-    parameters: [prompt, description]
+    parameters: [prompt, description, ifVersion.unversioned]
     returns: ok
 
   - routes:
       PUT /v3/admin/ai/prompt/metadata: setPromptMetadataV3
       PUT /v3/console/ai/prompt/metadata: setPromptMetadataConsoleV3
-    parameters: [prompt, about]
+    parameters: [prompt, about, ifVersion.unversioned]
     returns: {type: boolean, example: true}
 
   - routes:
       DELETE /v3/admin/ai/prompt/draft: deletePromptDraftV3
       DELETE /v3/console/ai/prompt/draft: deletePromptDraftConsoleV3
-    parameters: [prompt]
+    parameters: [prompt, ifVersion.unversioned]
     returns: ok
 
   - routes:
       DELETE /v3/admin/ai/prompt: deletePromptV3
       DELETE /v3/console/ai/prompt: deletePromptConsoleV3
     description: Refuses a request with a `version`.
-    parameters: [prompt, version.refused]
+    parameters: [prompt, version.refused, ifVersion.unversioned]
     returns: {type: boolean, example: true}

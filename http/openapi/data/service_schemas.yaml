@@ -13,6 +13,7 @@ schemas:
       protectThreshold: {type: number}
       selector: {$ref: ServiceSelector}
       ephemeral: {type: boolean}
+      version: {type: string, description: Only with `withVersion`. `none` if no settings are stored.}
     example:
       serviceName: shop
       groupName: DEFAULT_GROUP

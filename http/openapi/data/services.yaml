@@ -26,7 +26,7 @@ operations:
       POST /v1/ns/service: createServiceV1
     description: >-
       You don't need this call to register instances. The new service is persistent, and refuses ephemeral instances.
-    parameters: [serviceV1, protectThreshold, metadata, selector]
+    parameters: [serviceV1, protectThreshold, metadata, selector, ifVersion]
     returns: ok
   - routes:
       POST /v2/ns/service: createServiceV2
@@ -35,40 +35,40 @@ operations:
     description: >-
       You don't need this call to register instances. Without `ephemeral=true`, the new service is persistent, and
       refuses ephemeral instances.
-    parameters: [serviceV2, protectThreshold, metadata, selector, ephemeral]
+    parameters: [serviceV2, protectThreshold, metadata, selector, ephemeral, ifVersion]
     returns: ok
   - routes:
       PUT /v1/ns/service: updateServiceV1
     description: Omitted settings are reset, including the metadata.
-    parameters: [serviceV1, protectThreshold.given!, metadata, selector]
+    parameters: [serviceV1, protectThreshold.given!, metadata, selector, ifVersion]
     returns: ok
   - routes:
       PUT /v2/ns/service: updateServiceV2
       PUT /v3/admin/ns/service: updateServiceV3
       PUT /v3/console/ns/service: updateServiceConsoleV3
     description: Omitted settings are reset, including the metadata.
-    parameters: [serviceV2, protectThreshold, metadata, selector]
+    parameters: [serviceV2, protectThreshold, metadata, selector, ifVersion]
     returns: ok
   - routes:
       DELETE /v1/ns/service: deleteServiceV1
     description: The service must have no instances.
-    parameters: [serviceV1]
+    parameters: [serviceV1, ifVersion]
     returns: ok
   - routes:
       DELETE /v2/ns/service: deleteServiceV2
       DELETE /v3/admin/ns/service: deleteServiceV3
       DELETE /v3/console/ns/service: deleteServiceConsoleV3
     description: The service must have no instances.
-    parameters: [serviceV2]
+    parameters: [serviceV2, ifVersion]
     returns: ok
   - routes:
       PUT /v1/ns/cluster: updateServiceClusterV1
-    parameters: [serviceV1, clusterSettings]
+    parameters: [serviceV1, clusterSettings, ifVersion]
     returns: ok
   - routes:
       PUT /v3/admin/ns/cluster: updateServiceClusterV3
       PUT /v3/console/ns/service/cluster: updateServiceClusterConsoleV3
-    parameters: [serviceV2, clusterSettings]
+    parameters: [serviceV2, clusterSettings, ifVersion]
     returns: ok
 
   - routes:
@@ -83,7 +83,7 @@ operations:
       GET /v2/ns/service: getServiceV2
       GET /v3/admin/ns/service: getServiceV3
       GET /v3/console/ns/service: getServiceConsoleV3
-    parameters: [serviceV2]
+    parameters: [serviceV2, withVersion]
     returns: {$ref: Service}
   - routes:
       GET /v1/ns/service/selector/types: listSelectorTypesV1

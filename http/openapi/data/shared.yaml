@@ -23,6 +23,15 @@ parameters:
     type: string
     enum: [linearizable]
     description: Waits until the node has all committed writes.
+  ifVersion:
+    type: string
+    example: none
+    description: >-
+      The versions that the caller has read, separated by commas, or `none`. If one has changed, or the change would
+      replace another one, nothing changes: the status is 409, with an `error` and the `code` 20005. After a change,
+      the header `Nacre-Version` has the new versions.
+  ifVersion.unversioned: {type: string, hidden: true, description: What this call changes has no version.}
+  withVersion: {type: boolean, default: false, description: "Adds the `version`, which a change sends as `ifVersion`."}
 
 schemas:
   NodeAnswers:

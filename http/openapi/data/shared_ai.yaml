@@ -20,6 +20,12 @@ parameters:
     description: >-
       A JSON object with up to 50 labels and their versions, as in `{"stable":"1.0.0"}`. No label can point to a
       draft. The label `latest` only changes if the object has it.
+  label.changed: {type: string, example: stable, description: The name of the label.}
+  ifVersion.label:
+    type: string
+    description: >-
+      The version that the label (by default `latest`) must point to, or `none`. Otherwise, nothing changes, and the
+      status is 409.
   bizTags.stored: {type: string, description: "Tags, as a JSON array or separated by commas."}
   commitMsg: {type: string, description: What has changed in this version.}
 

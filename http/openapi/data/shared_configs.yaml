@@ -66,7 +66,7 @@ parameters:
     in: header
     description: "The tag of the client, which gets the version for this tag if there is one."
   configVersion: [content.config!, type.config, configDetails, configTags.alias, message.config, force.config,
-                  configAuthor, casMd5.configHeader]
+                  configAuthor, casMd5.configHeader, ifVersion]
   configPublish: [configVersion, tag.configWrite, betaIps.configHeader]
   grayRuleExp.refused: {type: string, description: "Must be empty, because this call can't select clients by labels."}
   grayMatchRuleExp.refused: {type: string, description: "Must be empty, like `grayRuleExp`."}
@@ -110,4 +110,9 @@ parameters:
     type: string
     in: query
     description: The `digest` of a preview. The status is 409 if the plan has changed since.
-  configTransfer: [targetNamespaceId, namespace.configTarget, policy.configs, preview.configs, digest.configs]
+  ifVersion.plan:
+    type: string
+    in: query
+    description: "Like `digest`, with the conflict of other calls with `ifVersion`. The report then has `changeData`."
+  configCopy: [targetNamespaceId, namespace.configTarget, policy.configs, preview.configs, digest.configs]
+  configTransfer: [configCopy, ifVersion.plan]

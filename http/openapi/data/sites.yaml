@@ -37,27 +37,28 @@ operations:
   - routes:
       POST /nacre/admin/sites: followSite
       POST /nacre/admin/sites/preview: previewSite
-    parameters: [name!, servers, services, networks, dubbo, order, username, password, allowHttp, caFile, certificateFile, keyFile]
+    parameters: [name!, servers, services, networks, dubbo, order, username, password, allowHttp, caFile, certificateFile, keyFile,
+                 ifVersion.unversioned]
     description: A known site keeps the settings that the request omits.
   - routes:
       DELETE /nacre/admin/sites: removeSite
-    parameters: [name!]
+    parameters: [name!, ifVersion.unversioned]
   - routes:
       GET /nacre/admin/sites/check: checkStandby
     parameters: [name.checked]
   - routes:
       POST /nacre/admin/sites/min: setSiteMinimum
-    parameters: [min!, namespaceId, service.rule, groupName]
+    parameters: [min!, namespaceId, service.rule, groupName, ifVersion.unversioned]
   - routes:
       DELETE /nacre/admin/sites/min: removeSiteMinimum
-    parameters: [namespaceId, service.rule, groupName]
+    parameters: [namespaceId, service.rule, groupName, ifVersion.unversioned]
   - routes:
       POST /nacre/admin/sites/evacuation: evacuateSite
-    parameters: [name.evacuated, reason]
+    parameters: [name.evacuated, reason, ifVersion.unversioned]
   - routes:
       DELETE /nacre/admin/sites/evacuation: endEvacuation
       GET /nacre/admin/sites/evacuation/preview: previewEvacuation
-    parameters: [name.evacuated]
+    parameters: [name.evacuated, ifVersion.unversioned]
   - routes:
       GET /nacre/admin/sites/service: listSitesOfService
     parameters: [service!, groupName, namespaceId]
@@ -66,7 +67,7 @@ operations:
     parameters: [namespaceId, groupName.home, dataId]
   - routes:
       POST /nacre/admin/sites/home: setHome
-    parameters: [home!, store, digest, keepsChanges, seenAt, namespaceId, groupName.home]
+    parameters: [home!, store, digest, keepsChanges, seenAt, namespaceId, groupName.home, ifVersion.unversioned]
     description: Call `previewHome` first, and pass on the group's `store`, `keepsChanges` and `seenAt`.
   - routes:
       GET /nacre/admin/sites/home/preview: previewHome

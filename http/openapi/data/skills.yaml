@@ -60,14 +60,14 @@ operations:
   - routes:
       POST /v3/admin/ai/skills/upload: uploadSkillV3
       POST /v3/console/ai/skills/upload: uploadSkillConsoleV3
-    parameters: [file!, namespaceId, overwrite.draft, targetVersion, commitMsg]
+    parameters: [file!, namespaceId, overwrite.draft, targetVersion, commitMsg, ifVersion.unversioned]
     returns: {type: string, description: The name in the archive.}
 
   - routes:
       POST /v3/admin/ai/skills/submit: submitSkillV3
       POST /v3/console/ai/skills/submit: submitSkillConsoleV3
     description: Clients get the version at once. Nothing is scanned.
-    parameters: [skill, version.submitted, updateLatestLabel]
+    parameters: [skill, version.submitted, updateLatestLabel, ifVersion.unversioned]
     returns: {type: string, description: The version that is now online.}
 
   - routes:
@@ -75,7 +75,7 @@ operations:
       POST /v3/console/ai/skills/publish: publishSkillConsoleV3
       POST /v3/admin/ai/skills/force-publish: forcePublishSkillV3
       POST /v3/console/ai/skills/force-publish: forcePublishSkillConsoleV3
-    parameters: [skill, version!, updateLatestLabel]
+    parameters: [skill, version!, updateLatestLabel, ifVersion.label]
     returns: ok
 
   - routes:
@@ -83,25 +83,37 @@ operations:
       POST /v3/console/ai/skills/offline: takeSkillOfflineConsoleV3
       POST /v3/admin/ai/skills/online: putSkillOnlineV3
       POST /v3/console/ai/skills/online: putSkillOnlineConsoleV3
-    parameters: [skill, onlineSwitch]
+    parameters: [skill, onlineSwitch, ifVersion.unversioned]
     returns: ok
 
   - routes:
       PUT /v3/admin/ai/skills/labels: setSkillLabelsV3
       PUT /v3/console/ai/skills/labels: setSkillLabelsConsoleV3
-    parameters: [skill, labels.versions!]
+    parameters: [skill, labels.versions!, ifVersion.unversioned]
     returns: ok
+
+  - routes:
+      PUT /v3/admin/ai/skills/label: setSkillLabelV3
+      PUT /v3/console/ai/skills/label: setSkillLabelConsoleV3
+    parameters: [skill, label.changed!, version!, ifVersion.label]
+    returns: {type: boolean, example: true}
+
+  - routes:
+      DELETE /v3/admin/ai/skills/label: deleteSkillLabelV3
+      DELETE /v3/console/ai/skills/label: deleteSkillLabelConsoleV3
+    parameters: [skill, label.changed!, ifVersion.label]
+    returns: {type: boolean, example: true}
 
   - routes:
       PUT /v3/admin/ai/skills/biz-tags: setSkillTagsV3
       PUT /v3/console/ai/skills/biz-tags: setSkillTagsConsoleV3
-    parameters: [skill, bizTags.stored]
+    parameters: [skill, bizTags.stored, ifVersion.unversioned]
     returns: ok
 
   - routes:
       PUT /v3/admin/ai/skills/scope: setSkillScopeV3
       PUT /v3/console/ai/skills/scope: setSkillScopeConsoleV3
-    parameters: [skill, scope.public!]
+    parameters: [skill, scope.public!, ifVersion.unversioned]
     returns: ok
 
   - routes:
@@ -110,5 +122,5 @@ operations:
       DELETE /v3/admin/ai/skills: deleteSkillV3
       DELETE /v3/console/ai/skills: deleteSkillConsoleV3
     description: Refuses a request with a `version`.
-    parameters: [skill, version.refused]
+    parameters: [skill, version.refused, ifVersion.unversioned]
     returns: ok

@@ -21,7 +21,7 @@ operations:
       PUT /v2/ns/operator/switches: setSwitchV2
       PUT /v2/ns/ops/switches: setOpsSwitchV2
       PUT /v3/admin/ns/ops/switches: setSwitchV3
-    parameters: [entry!, value!, debug]
+    parameters: [entry!, value!, debug, ifVersion.unversioned]
     returns: ok
   - routes:
       GET /v1/ns/operator/metrics: getNamingMetricsV1

@@ -17,6 +17,12 @@ parameters:
   action: {type: string, example: r, description: "`r` to read, `w` to write, or `rw`."}
   resource.check: {type: string, description: The resource of the permission to look for.}
   action.check: {type: string, description: "Its action: `r`, `w` or `rw`."}
+  grant:
+    type: string
+    description: 'Permissions to add, as a JSON array such as `[{"resource":"public:*:*","action":"r"}]`.'
+  revoke: {type: string, description: "Permissions to remove, in the form of `grant`."}
+  addUsers: {type: string, description: A JSON array with the names of users who get the role.}
+  removeUsers: {type: string, description: A JSON array with the names of users who lose the role.}
   search: {type: string, description: "With `blur`, `*` in a filter matches any text. With `accurate`, it doesn't."}
   pageNo: {type: integer, example: 1, description: "The page, counted from 1."}
   pageSize: {type: integer, example: 100, description: The number of items per page.}
@@ -39,19 +45,19 @@ operations:
       POST /v1/auth: createUserAliasV1
       POST /v1/auth/users: createUserV1
       POST /v3/auth/user: createUserV3
-    parameters: [username!, password]
+    parameters: [username!, password, ifVersion.unversioned]
   - routes:
       PUT /v1/auth: changePasswordAliasV1
       PUT /v1/auth/users: changePasswordV1
       PUT /v3/auth/user: changePasswordV3
-    parameters: [username!, newPassword!]
+    parameters: [username!, newPassword!, ifVersion.unversioned]
     description: Only administrators may change the passwords of others.
   - routes:
       DELETE /v1/auth: deleteUserAliasV1
       DELETE /v1/auth/users: deleteUserV1
       DELETE /v3/auth/user: deleteUserV3
       DELETE /nacre/admin/account-links: unlinkAccount
-    parameters: [username!]
+    parameters: [username!, ifVersion.unversioned]
 
   - routes:
       GET /v1/auth/roles: listRolesV1
@@ -65,11 +71,11 @@ operations:
   - routes:
       POST /v1/auth/roles: addRoleV1
       POST /v3/auth/role: addRoleV3
-    parameters: [role!, username!]
+    parameters: [role!, username!, ifVersion.unversioned]
   - routes:
       DELETE /v1/auth/roles: deleteRoleV1
       DELETE /v3/auth/role: deleteRoleV3
-    parameters: [role!, username.holder]
+    parameters: [role!, username.holder, ifVersion.unversioned]
 
   - routes:
       GET /v1/auth/permissions: listPermissionsV1
@@ -90,4 +96,22 @@ operations:
       POST /v3/auth/permission: addPermissionV3
       DELETE /v1/auth/permissions: deletePermissionV1
       DELETE /v3/auth/permission: deletePermissionV3
-    parameters: [role!, resource!, action!]
+    parameters: [role!, resource!, action!, ifVersion.unversioned]
+
+  - routes:
+      GET /nacre/admin/users: listUsersAndRoles
+  - routes:
+      POST /nacre/admin/users: createUserWithRole
+    description: With `grant`, the user gets a role of the same name. The status is 409 if others have that role.
+    parameters: [username!, password, grant, ifVersion.unversioned]
+    returns: {type: object}
+  - routes:
+      DELETE /nacre/admin/users: deleteUserWithRole
+    description: Also removes the permissions of the role with the user's name, unless others have that role.
+    parameters: [username!, ifVersion.unversioned]
+    returns: {type: object}
+  - routes:
+      PUT /nacre/admin/roles: changeRole
+    description: Changes only what it names. To delete a role, remove all its users and permissions.
+    parameters: [role!, addUsers, removeUsers, grant, revoke, ifVersion]
+    returns: {type: object}
