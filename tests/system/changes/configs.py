@@ -78,7 +78,7 @@ class Config(Record):
 
     def archive(self, content, **details):
         entry = {"dataId": self.data_id, "group": GROUP, **details}
-        lines = "\n  ".join(f"{key}: {x}" for key, x in entry.items())
+        lines = "\n  ".join(f"{key.replace('config_tags', 'configTags')}: {x}" for key, x in entry.items())
         return packed({f"{GROUP}/{self.data_id}": content, ".metadata.yml": f"metadata:\n- {lines}\n"})
 
     def importing(self, content, **details):

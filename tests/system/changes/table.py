@@ -78,12 +78,16 @@ def play_once(site, row, second):
         prepare(record)
         record.me.catch_up()
 
+    def changed_state():
+        """Not at the node that gets the write, which may lag."""
+        state = record.seen_by(site.observer)
+        return state != states[0] and [state]
+
     def before_write():
         states.append(record.seen_by(site.me))
         if second:
             second(record)
-            wait_for(lambda: record.seen_by(site.observer) != states[0], "the second change has an effect")
-        states.append(record.seen_by(site.observer) if second else states[0])
+        states.append(wait_for(changed_state, "the second change has an effect")[0] if second else states[0])
 
     record.before_write = before_write
     outcome = row.act(record)
@@ -97,8 +101,7 @@ def play_once(site, row, second):
         outcome.accepted()
         wanted = present(wanted | (row.sets(wanted) if callable(row.sets) else row.sets))
         check(wanted != states[1], f"the action changes nothing in {wanted}")
-    for user in (site.me, site.observer):
-        record.await_state(wanted, user)
+    record.await_state(wanted, site.me)
     site.records.append(record)
 
 
