@@ -1,4 +1,5 @@
-"""A member that starts alone shows all that it has acknowledged, and takes nobody back in time."""
+"""A member that starts alone, is cut off or was paused takes nobody back in time, and shows all that it has
+acknowledged."""
 
 import concurrent.futures
 import contextlib
@@ -16,6 +17,8 @@ from tests.system.durability.callers import add_mcp_server, wrong_answers_about,
 from tests.system.durability.site import GROUP, await_leader, publish_everywhere, start
 
 WATCHED_S = 3
+# Longer than the gap that a node takes for a pause.
+PAUSE_S = 3
 # The first node commits its write while its disk is still busy with the second one.
 FLUSH_MS, SLOWER_FLUSH_MS, SECOND_WRITE_AFTER_S = 1500, 1700, 0.3
 
@@ -71,8 +74,8 @@ def test_member_that_starts_alone_never_says_that_something_does_not_exist(site)
     wait_for(lambda: a.read("created") == (200, "v1"), "it has caught up")
     wait_for(lambda: a.read("unknown")[0] == 404, "it knows what doesn't exist")
     b.kill()
-    wait_for(lambda: a.store()["leader"] == "0", "there is no leader")
-    check_equal(a.read("unknown")[0], 404, "the answer of a node that has lost its leader")
+    wait_for(lambda: a.read("unknown")[0] == 503, "it doubts its data again without a leader")
+    check_equal(a.read("created"), (200, "v1"), "the answer about what it has")
 
 
 def test_member_that_starts_alone_reports_changes_only_after_it_has_caught_up(site):
@@ -89,6 +92,73 @@ def test_member_that_starts_alone_reports_changes_only_after_it_has_caught_up(si
         throughout(lambda: check_equal(notified(current), set(), "notifications without a change"), WATCHED_S)
         b.publish("created", "v2")
         wait_for(lambda: notified(current) == {"created"}, "the other listener is notified of the next change")
+
+
+def check_doubt(node, end_fault):
+    """The node has `v1` of `changed`, and has missed `v2` and `created`."""
+    newest = {"changed": "v2", "created": "v1"}
+    with contextlib.closing(Sdk(node)) as current, contextlib.closing(Sdk(node)) as behind:
+        check_equal(listen(current, newest) + listen(behind, {"changed": "v0"}), [], "changes in the answers over gRPC")
+        throughout(lambda: check_equal(node.read("created")[0], 503, "the answer about what it lacks"), WATCHED_S)
+        check_equal(node.read("changed"), (200, "v1"), "the answer for an application that starts")
+        check_equal(notified(current) | notified(behind), set(), "notifications")
+
+        end_fault()
+        wait_for(lambda: node.read("unknown")[0] == 404, "it knows what doesn't exist")
+        wait_for(lambda: notified(behind) == {"changed"}, "a listener with an older content is notified")
+        check_equal(notified(current), set(), "notifications without a change")
+        node.publish("created", "v2")
+        wait_for(lambda: notified(current) == {"created"}, "the other listener is notified of the next change")
+
+
+def leader_and_followers(site):
+    nodes = site.cluster()
+    start(*nodes)
+    publish_everywhere(nodes, "changed", "v1")
+    leader = await_leader(*nodes)
+    return leader, *(x for x in nodes if x is not leader)
+
+
+def change_both(nodes):
+    await_leader(*nodes)
+    publish_everywhere(nodes, "changed", "v2")
+    publish_everywhere(nodes, "created", "v1")
+
+
+def test_member_that_is_cut_off_doubts_its_data_until_it_has_caught_up(site):
+    leader, *others = leader_and_followers(site)
+    site.isolate(leader, others)
+    change_both(others)
+    wait_for(lambda: leader.read("unknown")[0] == 503, "it doubts its data")
+    check_doubt(leader, site.heal)
+
+
+def test_member_that_was_paused_doubts_its_data_until_it_has_caught_up(site):
+    leader, paused, other = leader_and_followers(site)
+    paused.process.send_signal(signal.SIGSTOP)
+    site.isolate(paused, [leader, other])
+    change_both([leader, other])
+    time.sleep(PAUSE_S)
+    leader.kill()
+    other.kill()
+    paused.process.send_signal(signal.SIGCONT)
+    check_equal(paused.read("created")[0], 503, "its first answer about what it lacks")
+    site.heal()
+    check_doubt(paused, other.start)
+
+
+def test_paused_member_notifies_its_listeners_again_after_a_change_of_the_leader(site):
+    leader, paused, other = leader_and_followers(site)
+    leader.succeed("store", "transfer", other.address, "--server", leader.address)
+    await_leader(leader, paused, other)
+    with contextlib.closing(Sdk(paused)) as sdk:
+        check_equal(listen(sdk, {"changed": "v1"}), [], "changes before the pause")
+        paused.process.send_signal(signal.SIGSTOP)
+        other.publish("changed", "v2")
+        time.sleep(PAUSE_S)
+        paused.process.send_signal(signal.SIGCONT)
+        wait_for(lambda: notified(sdk) == {"changed"}, "the listener is notified")
+    check_equal(paused.read("unknown")[0], 404, "the answer about what doesn't exist")
 
 
 def test_members_that_start_together_know_what_does_not_exist_as_soon_as_they_are_ready(site):

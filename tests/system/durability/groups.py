@@ -1,7 +1,10 @@
 """Empty nodes form no group that would answer "does not exist" for the data of another one."""
 
+import signal
+import time
+
 from tests.harness.checks import TIMEOUT_S, check, check_equal, throughout, wait_for
-from tests.harness.nodes import list_together, start_all
+from tests.harness.nodes import AUTH_ON, list_together, start_all
 from tests.harness.processes import PROCESSES
 from tests.system.durability.site import (
     FOUNDING_S,
@@ -14,6 +17,8 @@ from tests.system.durability.site import (
 )
 
 DATABASE = ["spring.sql.init.platform=mysql"]
+# A node creates an administrator in less time.
+LATE_CALL_S = 1.5
 
 
 def lose_two_disks(a, b, c):
@@ -118,6 +123,12 @@ def test_new_nodes_found_a_group_when_the_silent_member_leaves_their_lists(site)
     await_new_group(a, b)
 
 
+def settings_with_dump(site):
+    dump = site.folder / "nacos.sql"
+    dump.write_text("INSERT INTO config_info (data_id, group_id, content) VALUES ('app', 'DEFAULT_GROUP', 'v1');")
+    return [*DATABASE, f"nacre.import.initial={dump}"]
+
+
 def test_new_nodes_with_database_settings_found_no_group_until_they_have_a_dump(site):
     nodes = site.cluster()
     for _ in range(2):  # the folders of the first start must not count as data
@@ -128,9 +139,17 @@ def test_new_nodes_with_database_settings_found_no_group_until_they_have_a_dump(
             check("nacre.import.initial" in problem["remedy"], problem["remedy"])
         for node in nodes:
             node.stop()
-    dump = site.folder / "nacos.sql"
-    dump.write_text("INSERT INTO config_info (data_id, group_id, content) VALUES ('app', 'DEFAULT_GROUP', 'v1');")
-    start(*nodes, settings=[*DATABASE, f"nacre.import.initial={dump}"])
+    start(*nodes, settings=settings_with_dump(site))
+    await_contents(nodes, {"app": "v1"})
+
+
+def test_new_nodes_with_database_settings_found_a_group_if_only_the_last_has_a_dump(site):
+    *others, last = nodes = sorted(site.cluster(), key=lambda x: x.address)
+    start(*others, settings=DATABASE)
+    last.launch(settings=settings_with_dump(site))
+    answers = await_answer(lambda: [x.read("app")[0] for x in others], lambda x: x != [503, 503],
+                           "another node serves configurations", pause_s=0.005)
+    check(404 not in answers, f"the first answers of the nodes without a dump: {answers}")
     await_contents(nodes, {"app": "v1"})
 
 
@@ -155,6 +174,60 @@ def test_empty_node_that_has_run_alone_serves_no_configurations_as_a_member(site
     throughout(lambda: check_no_configurations(a), FOUNDING_S)
     start(b, c)
     await_new_group(a, b, c)
+
+
+def test_empty_node_that_has_waited_as_a_member_runs_alone_again(site):
+    a, b, c = site.node(), site.node(), site.node()
+    a.start()
+    a.stop()
+    list_together(a, b, c)
+    a.start()
+    check(a.has_logged("store-group-left"), "it has kept its empty group")
+    a.stop()
+    a.options = []
+    a.start()
+    a.publish("app", "v1")
+    a.stop()
+    a.start()
+    check_equal(a.read("app"), (200, "v1"), "the answer after a restart")
+
+
+def test_node_without_a_group_recommends_neither_a_backup_nor_a_removal(site):
+    a, b, absent = site.cluster()
+    start(a, b)
+    check_equal(a.await_problem("member-down", absent)["remedy"], "start it", "the remedy for the absent member")
+
+    def check_problems():
+        names = a.problem_names()
+        check("configs-unavailable" in names and "no-leader" not in names, f"the problems: {names}")
+
+    throughout(check_problems, FOUNDING_S)
+
+
+def test_emptied_first_pod_that_lists_only_itself_joins_before_it_creates_an_administrator(site):
+    first, *others = nodes = site.cluster()
+    first.options = ["--mode", "cluster", "--members", first.address, "--server-ip", first.ip]
+    settings = [AUTH_ON, "nacre.auth.admin-password=s3cret"]
+    first.start(settings=settings)
+    token = first.await_login("nacos", "s3cret")
+    for node in nodes:
+        node.token = token
+    first.publish("app", "v1")
+    start(*others, settings=settings)
+    await_leader(*nodes)
+    first.stop()
+    await_leader(*others)
+    for node in others:
+        node.process.send_signal(signal.SIGSTOP)
+    first.launch(same_data=False, settings=settings)
+    time.sleep(LATE_CALL_S)
+    for node in others:
+        node.process.send_signal(signal.SIGCONT)
+    first.await_ready()
+    answer = await_answer(lambda: first.read("app"), lambda x: x[0] != 503, "the first pod serves configurations")
+    check_equal(answer, (200, "v1"), "its answer")
+    await_leader(*nodes)
+    check_equal(first.log_text().count("admin-created"), 1, "administrators that it has created")
 
 
 def test_only_the_last_voter_of_a_pair_starts_without_a_list(site):

@@ -16,6 +16,7 @@ from tests.harness.linux import held_thread
 from tests.harness.nodes import CONFIGS
 from tests.system.durability.callers import SUCCESS
 from tests.system.durability.site import GROUP, await_leader, publish_everywhere, start
+from tests.system.publishing.command import ROLLOUTS
 
 PAUSE_S = 7
 # The gap that a node takes for a pause.
@@ -151,3 +152,22 @@ def test_node_whose_actors_are_busy_takes_writes(site):
     check("may be outdated" not in text, f"the node takes itself for paused: {text}")
     check_equal(node.try_to_publish("late", "1"), (200, "true"), "the answer as soon as the actors run again")
     wait_for(lambda: leader.read("late") == (200, "1"), "the leader has the write")
+
+
+def test_follower_that_lacks_a_rollout_ends_it_with_the_formal_content(site):
+    nodes = site.cluster()
+    start(*nodes)
+    publish_everywhere(nodes, "app", "v1")
+    leader = await_leader(*nodes)
+    follower = next(x for x in nodes if x is not leader)
+    key = {"namespaceId": "public", "groupName": GROUP, "dataId": "app"}
+    # The request races with the rollout when the follower resumes.
+    for _ in range(CONNECTIONS):
+        with contextlib.closing(http.client.HTTPConnection(follower.address, timeout=follower.patience_s)) as caller:
+            follower.process.send_signal(signal.SIGSTOP)
+            check_equal(leader.send_form("POST", ROLLOUTS, **key, content="bad")[0], 200, "the start of a rollout")
+            send_over_http(caller, "POST", "app")
+            time.sleep(BUSY_S)
+            follower.process.send_signal(signal.SIGCONT)
+            check_equal(caller.getresponse().read(), b"true", "the answer to the publish")
+        wait_for(lambda: not any(x.get(ROLLOUTS)["rollouts"] for x in nodes), "the rollout has ended")
