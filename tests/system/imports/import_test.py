@@ -305,6 +305,36 @@ def test_a_folder_with_two_dumps_of_one_database_is_refused(node):
         has(nacre(node, "import", folder(first, second)), "9 unchanged")
 
 
+def test_a_folder_with_two_dumps_without_configurations_is_refused(node):
+    def dump(*admins):
+        return ("CREATE TABLE config_info (data_id text, group_id text, content text, tenant_id text, type text);\n"
+                + insert("users", "username, password", [(x, HASH) for x in admins])
+                + insert("roles", "username, role", [(x, "ROLE_ADMIN") for x in admins]))
+
+    for newer in (dump("febs", "shop"), scaffold()):
+        folder = write(node.folder / "init", {"1.sql": dump("febs", "shop", "removed"), "2.sql": newer})
+        has(fails_to_start(node, f"nacre.import.initial={folder}"), "2.sql: it is a second complete dump, after 1.sql")
+    # With one user, it may be a schema.
+    write(folder, {"1.sql": dump("febs"), "2.sql": scaffold()})
+    node.start(settings=[f"nacre.import.initial={folder}"])
+    check_equal(content(node, "app.yml"), "port: 8080\r\n", "a configuration of the second file")
+
+
+def test_a_failed_first_import_with_database_settings_does_not_end_with_nothing(node):
+    database, dump = "spring.sql.init.platform=mysql", node.folder / "nacos.sql"
+    has(fails_to_start(node, database, f"nacre.import.initial={dump}"), "the first import has failed")
+    has(fails_to_start(node, database, same_data=True), "a database of Nacos", "nacre.import.initial")
+    dump.write_text(scaffold())
+    node.start(True, [database, f"nacre.import.initial={dump}"])
+    check_equal(content(node, "app.yml"), "port: 8080\r\n", "a configuration of the dump")
+    node.stop()
+
+    # The other remedy.
+    fails_to_start(node, database, "nacre.import.initial=absent.sql")
+    node.start(True)
+    check_equal(content(node, "app.yml"), 404, "the answer without the settings")
+
+
 def test_a_folder_grants_no_role_that_its_database_would_not_have(node):
     node.start()
 

@@ -57,6 +57,14 @@ def test_sdks_go_back_to_the_formal_content(site):
     check_way_back(node, listeners, lambda: node.publish(DATA_ID, OLD, GROUP, NAMESPACE, type="text"))
 
 
+def test_calls_that_name_no_details_go_back_to_a_formal_content_that_has_some(site):
+    node, listeners = start_with_listeners(site)
+    for path, name in (("/nacos/v3/admin/cs/config", key(DATA_ID)),
+                       ("/nacos/v2/cs/config", {"dataId": DATA_ID, "group": GROUP, "namespaceId": NAMESPACE})):
+        node.publish(DATA_ID, OLD, GROUP, NAMESPACE, type="yaml", desc="the shop", use="orders", appName="shop")
+        check_way_back(node, listeners, lambda: node.change("POST", path, **name, content=OLD))
+
+
 def test_edits_of_details_and_gray_versions_leave_the_rollout_open(site):
     node, listeners = start_with_listeners(site)
     number = give_to_all(node, listeners)

@@ -224,8 +224,8 @@ def restore_a_backup(site, restored):
     site.run("ann", "configs", "publish", "other", text="direct")
 
 
-def restore_overdue_drafts(site, restored):
-    """Both drafts are closed after the backup, and their time passes before the restore."""
+def restore_scheduled_drafts(site, restored):
+    """Two drafts are closed after the backup, and their time passes before the restore. A third is not due yet."""
     site.run("nacos", "review", "on")
     rejected, planned = (site.submit(site.home, "other", x) for x in ("rejected", "planned"))
     site.run("ann", "drafts", "submit-removal", "app.yaml")
@@ -239,12 +239,13 @@ def restore_overdue_drafts(site, restored):
     site.run("bob", "drafts", "reject", rejected["id"], "--reason", "wrong")
     site.run("ann", "drafts", "withdraw", number)
     time.sleep(max(0, at_ms / 1000 - time.time()))
-    commands.run(restored, "restore", file, "--data-dir", str(restored.data), server=False)
+    said = commands.run(restored, "restore", file, "--data-dir", str(restored.data), server=False)
+    check("scheduled drafts that won't be published: 3" in said, f"the output of the restore: {said}")
     site.start([restored])
 
     drafts = json.loads(site.send(restored, "bob", "GET", DRAFTS, state="all"))["drafts"][:3]
-    check_equal([x["state"] for x in drafts], ["failed", "scheduled", "failed"], f"the newest drafts: {drafts}")
-    check("backup was restored" in drafts[0]["reason"], f"the reason: {drafts[0]}")
+    check_equal([x["state"] for x in drafts], ["failed"] * 3, f"the newest drafts: {drafts}")
+    check(all("backup that has been restored" in x["reason"] for x in drafts), f"the reasons: {drafts}")
     for name, content in (("other", "direct"), ("app.yaml", "a: 1\nb: 2\n")):
         check_equal(site.send(restored, "ann", "GET", CONFIGS, **key(name)), content, f"the content of {name}")
 
@@ -261,8 +262,8 @@ def test(run):
     print("passed: restart from snapshots")
     restore_a_backup(site, run.node("restored"))
     print("passed: backup")
-    restore_overdue_drafts(site, run.node("restored-late"))
-    print("passed: overdue drafts in a backup")
+    restore_scheduled_drafts(site, run.node("restored-late"))
+    print("passed: scheduled drafts in a backup")
 
 
 if __name__ == "__main__":
