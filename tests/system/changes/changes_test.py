@@ -26,7 +26,7 @@ def test(run):
     names, is_upgrade = run.options.names, run.options.upgrade
     site = Site(run, run.options.previous if is_upgrade else None)
     others = [] if is_upgrade else cases_of(console_calls, details, races, names=names)
-    run_cases([*others, *table.cases(ROWS, names)], lambda case: case(site), AT_A_TIME)
+    run_cases([*others, *table.cases(ROWS, names, is_upgrade)], lambda case: case(site), AT_A_TIME)
     if is_upgrade:
         go_back(site)
 

@@ -166,6 +166,6 @@ def nacre_weight(x):
     return command(x, "weight", x.name, ADDRESS, 3)
 
 
-@row(Override, ONLINE, needs=[my_offline], keeps=[a_weight, a_maintenance])
+@row(Override, ONLINE, needs=[my_offline], keeps=[a_weight, a_maintenance], after_upgrade=[a_maintenance])
 def nacre_overrides_clear(x):
     return command(x, "overrides", x.name, "--clear", ADDRESS, "--reason", "deployment")

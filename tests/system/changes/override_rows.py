@@ -15,6 +15,7 @@ class Override(Instance):
         self.target = {"service": self.name, "instance": ADDRESS}
         if self.site.previous:
             self.colleague = self.site.observer  # 0.2.0 itself replaces the whole override
+            self.is_whole = True
 
     def override(self, user):
         return self.explained(user)["override"] or {}
@@ -68,7 +69,7 @@ def undo_offline(x):
     return x.undo("PUT", enabled=False, reason="deployment")
 
 
-@row(Override, ONLINE, needs=[my_offline], keeps=[a_weight], conflicts=[a_maintenance])
+@row(Override, ONLINE, needs=[my_offline], keeps=[a_weight], conflicts=[a_maintenance], after_upgrade=[a_maintenance])
 def bring_online(x):
     return x.change("PUT", enabled=True)
 
@@ -78,7 +79,7 @@ def undo_online(x):
     return x.undo("PUT", enabled=True)
 
 
-@row(Override, ONLINE, needs=[my_offline], keeps=[a_weight, a_maintenance])
+@row(Override, ONLINE, needs=[my_offline], keeps=[a_weight, a_maintenance], after_upgrade=[a_maintenance])
 def end_one_part(x):
     return x.change("DELETE", part="offline", reason="deployment")
 
