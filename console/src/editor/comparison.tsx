@@ -59,7 +59,7 @@ export function Comparison({
     <div class="stack">
       <div class="row apart">
         <p class="soft" role="status">
-          {changed === 0 && t("No differences.")}
+          {changed === 0 && t("No lines differ.")}
           {!!changed && phrase("{0}.", plural(changed, "line differs", "lines differ"))}
         </p>
         <LinkButton aria-pressed={!isFolded} onClick={() => fold(!isFolded)}>

@@ -14,7 +14,7 @@ import { ask, becomes, button, change, open, test } from "./kit.mjs";
 import { staging } from "./sample.mjs";
 
 const stored = dataId => content(dataId, staging.id);
-const refused = { expects: /status (409|500)/ };
+const refused = { expects: /status 409/ };
 
 test("unsaved changes are merged with a newer version", async page => {
   await edit(page, "merge.txt", "a: 1");
@@ -82,18 +82,22 @@ test(
   refused,
 );
 
-test("Space and Enter undo nothing, and Undo keeps a newer version", async page => {
-  await edit(page, "keys.txt", "old");
-  await write(page, "new");
-  await change(page, "Publish…", "Publish");
-  await button(page, "Undo").waitFor();
-  await becomes(() => page.evaluate("document.activeElement.tagName"), "H1");
-  for (const key of ["Space", "Enter"]) await page.keyboard.press(key);
-  await publish("keys.txt", "newer");
-  await button(page, "Undo").click();
-  await page.getByText("Someone else has changed").waitFor();
-  await becomes(stored("keys.txt"), "newer");
-});
+test(
+  "Space and Enter undo nothing, and Undo keeps a newer version",
+  async page => {
+    await edit(page, "keys.txt", "old");
+    await write(page, "new");
+    await change(page, "Publish…", "Publish");
+    await button(page, "Undo").waitFor();
+    await becomes(() => page.evaluate("document.activeElement.tagName"), "H1");
+    for (const key of ["Space", "Enter"]) await page.keyboard.press(key);
+    await publish("keys.txt", "newer");
+    await button(page, "Undo").click();
+    await page.getByText("Someone else has changed").waitFor();
+    await becomes(stored("keys.txt"), "newer");
+  },
+  refused,
+);
 
 test("the browser asks before it leaves unsaved changes, which survive a reload", async page => {
   await edit(page, "unsaved.txt", "saved");
@@ -113,25 +117,29 @@ test("text at the end of a line stays in front of its CR, also with mixed line e
   await becomes(stored("mixed.txt"), "a=1X\r\nb=2\nc=3");
 });
 
-test("the addresses of a gray release are not replaced unseen, and its end is no deletion", async page => {
-  const release = betaIps =>
-    ask(
-      "v3/console/cs/config",
-      { ...keyOf("beta.txt", staging.id), content: "gray" },
-      { method: "POST", node: 0, headers: { betaIps } },
-    );
-  await publish("beta.txt", "formal");
-  await release("127.0.0.2");
-  await open(page, `configurations/beta.txt?ns=${staging.id}&tab=gray`, "table");
-  await button(page, "Edit IPs…").click();
-  await page.getByRole("dialog").waitFor();
-  await release("127.0.0.2,127.0.0.3");
-  await button(page.getByRole("dialog"), "Save").click();
-  await page.getByText("Someone else has changed").waitFor();
-  await page.keyboard.press("Escape");
-  await change(page, "Stop…", "Stop gray release");
-  await open(page, "audit", `text=Stop gray release beta.txt in ${staging.name}`);
-});
+test(
+  "the addresses of a gray release are not replaced unseen, and its end is no deletion",
+  async page => {
+    const release = betaIps =>
+      ask(
+        "v3/console/cs/config",
+        { ...keyOf("beta.txt", staging.id), content: "gray" },
+        { method: "POST", node: 0, headers: { betaIps } },
+      );
+    await publish("beta.txt", "formal");
+    await release("127.0.0.2");
+    await open(page, `configurations/beta.txt?ns=${staging.id}&tab=gray`, "table");
+    await button(page, "Edit IPs…").click();
+    await page.getByRole("dialog").waitFor();
+    await release("127.0.0.2,127.0.0.3");
+    await button(page.getByRole("dialog"), "Save").click();
+    await page.getByText("Someone else has changed").waitFor();
+    await page.keyboard.press("Escape");
+    await change(page, "Stop…", "Stop gray release");
+    await open(page, "audit", `text=Stop gray release beta.txt in ${staging.name}`);
+  },
+  refused,
+);
 
 test("a deleted configuration is found through the filter, and restored", async page => {
   await edit(page, "gone.txt", "kept");

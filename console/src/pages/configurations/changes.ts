@@ -1,15 +1,9 @@
 /** Changes of configurations. Nothing that the user hasn't seen is overwritten. */
-import { change, Refusal } from "../../api/node";
-import { Conflict } from "../../api/unchanged";
-import {
-  detailsOf,
-  fieldsOf,
-  type ConfigKey,
-  type Details,
-  type GrayVersion,
-  type Version,
-} from "./model";
-import { findGray, readGray, readHiddenDetails, readVersion, type GrayContent } from "./versions";
+import type { Fields, Method } from "../../api/node";
+import { changeSeen, Conflict, type Seen } from "../../api/unchanged";
+import { sentence } from "../../words/language";
+import type { Proposal } from "../review/proposals";
+import { fieldsOf, type ConfigKey } from "./model";
 
 /** Who sees a version: everybody, or the clients of a gray version. */
 export type Audience =
@@ -23,117 +17,76 @@ export const grayNameOf = (x: Audience): string =>
 
 export const tagOf = (grayName: string): string => grayName.replace(/^tag_/, "");
 
-/** The clients of a gray version with a rule. The console only restores such versions. */
-interface Labelled {
-  kind: "labels";
-  name: string;
-  rule: string;
-  priority: number;
+/** The gray release or the rollout of a dialog no longer exists. */
+export class Ended extends Conflict {
+  constructor({ dataId }: ConfigKey, message: string) {
+    super(dataId);
+    this.message = message;
+  }
 }
 
-export const audienceOf = (x: GrayVersion): Audience | Labelled =>
-  x.rule
-    ? { kind: "labels", name: x.name, rule: x.rule, priority: x.priority ?? 0 }
-    : x.name === "beta"
-      ? { kind: "addresses", clients: x.clients }
-      : { kind: "tag", tag: tagOf(x.name) };
-
-export interface Publication {
-  key: ConfigKey;
-  content: string;
-  details: Details;
-  encryptedDataKey?: string;
-  audience: Audience | Labelled;
-  /** The md5 of the version that the user has seen. Empty if there was none. */
-  replaces: string;
-  /** For the history. */
-  message?: string;
-  /** Also in a namespace that refuses broken contents. */
-  force?: boolean | undefined;
-}
-
-/** No version has the md5 "0". */
-export const replacing = (md5: string) => ({ casMd5: md5 || "0" });
-
-/** Turns the node's refusal of an outdated change into a `Conflict`. */
-export const namingConflict = <T>(key: ConfigKey, sent: Promise<T>): Promise<T> =>
-  sent.catch((failed: unknown) => {
-    throw failed instanceof Refusal && failed.isConflict ? new Conflict(key.dataId) : failed;
-  });
-
-/** Publishes a version, unless there is another one than the user has seen. */
-export async function publish(x: Publication): Promise<void> {
-  const hidden = x.audience.kind === "all" && x.replaces ? await readHiddenDetails(x.key) : {};
-  const form = {
-    ...fieldsOf(x.key),
-    ...x.details,
-    ...hidden,
-    content: x.content,
-    ...(x.encryptedDataKey && { encryptedDataKey: x.encryptedDataKey }),
-    ...(x.audience.kind === "tag" && { tag: x.audience.tag }),
-    ...(x.audience.kind === "labels" && {
-      grayName: x.audience.name,
-      grayRuleExp: x.audience.rule,
-      grayPriority: x.audience.priority,
-    }),
-    ...(x.message && { message: x.message }),
-    ...(x.force && { force: true }),
-  };
-  const path = x.audience.kind === "labels" ? "v3/console/cs/config/gray" : "v3/console/cs/config";
-  const headers = {
-    ...replacing(x.replaces),
-    ...(x.audience.kind === "addresses" && { betaIps: x.audience.clients }),
-  };
-  await namingConflict(x.key, change("POST", path, form, headers));
-}
-
-/** @param md5 of the version that the user has seen */
-export const removeConfig = (key: ConfigKey, md5: string): Promise<unknown> =>
-  namingConflict(key, change("DELETE", "v3/console/cs/config", fieldsOf(key), replacing(md5)));
-
-export const removeGray = (key: ConfigKey, grayName: string, md5: string): Promise<unknown> =>
-  namingConflict(
-    key,
-    change("DELETE", "v3/console/cs/config/gray", { ...fieldsOf(key), grayName }, replacing(md5)),
+/** Sends a change with the versions that it is based on. */
+export const sendSeen = <T>(method: Method, path: string, x: Proposal, more?: Fields) =>
+  changeSeen<T>(
+    method,
+    path,
+    { ...fieldsOf(x.key), ...x.fields, ...more },
+    { name: x.key.dataId, versions: [...x.versions, ...(x.gray ?? []).map(y => y.version)] },
   );
 
-/** Brings `old` back if the content is still `written`. Without `old`, it removes the configuration. */
-export async function undoPublish(
-  key: ConfigKey,
-  written: string,
-  old: Version | undefined,
-): Promise<void> {
-  const now = await readVersion(key);
-  if (now?.content !== written) throw new Conflict(key.dataId);
-  if (!old) return void (await removeConfig(key, now.md5));
-  const { content, encryptedDataKey } = old;
-  await publish({
-    key,
-    content,
-    encryptedDataKey,
-    details: detailsOf(old),
-    audience: { kind: "all" },
-    replaces: now.md5,
-    force: true, // a way back is never refused for its syntax
-  });
+/** A change that the node has made. */
+export interface Made {
+  key: ConfigKey;
+  /** Its number in the history, if it has an entry. */
+  change?: number | null;
+  after: Seen | undefined;
+  /** The clients of a beta version that it has replaced, which the history doesn't keep. */
+  betaIps?: string | undefined;
 }
 
-/** A gray version with its content, as it was before a change. */
-export interface OldGray {
-  audience: Audience | Labelled;
-  content: GrayContent;
-  details: Details;
+/** Makes a change without a review. */
+export async function make(call: string, x: Proposal, more?: Fields): Promise<Made> {
+  const { value, after } = await (call === "remove"
+    ? sendSeen<Pick<Made, "change">>("DELETE", "nacre/admin/configs", x, more)
+    : sendSeen<Pick<Made, "change">>("POST", `nacre/admin/${call}`, x, more));
+  const betaIps = x.gray?.find(y => y.name === "beta")?.clients;
+  return { key: x.key, change: value.change, after, betaIps };
 }
 
-/** The same for a gray version. `written` is undefined if it was removed. */
-export async function undoGray(
-  key: ConfigKey,
-  name: string,
-  written: string | undefined,
-  old: OldGray | undefined,
-): Promise<void> {
-  const now = (await findGray(key, name)) && (await readGray(key, name));
-  if (now?.content !== written) throw new Conflict(key.dataId);
-  if (old) await publish({ key, ...old, ...old.content, replaces: now?.md5 ?? "", force: true });
-  else await removeGray(key, name, now?.md5 ?? "");
+/** Sends one call for each configuration. A conflict only skips its own. */
+export async function sendEach<T extends { key: ConfigKey }, Answer>(
+  all: T[],
+  send: (x: T) => Promise<Answer>,
+): Promise<{ done: Answer[]; complaint: string }> {
+  const done: Answer[] = [];
+  const skipped: string[] = [];
+  let failure = "";
+  for (const x of all)
+    try {
+      done.push(await send(x));
+    } catch (failed) {
+      if (failed instanceof Conflict && all.length > 1) skipped.push(x.key.dataId);
+      else if (done.length === 0) throw failed;
+      else failure = (failed as Error).message;
+      if (failure) break; // the others would fail too
+    }
+  const names = skipped.join(", ");
+  const note = names && sentence("Skipped, because someone else has changed them: {0}", names);
+  return { done, complaint: `${failure} ${note}`.trim() };
+}
+
+/** The way back from these changes, if there is one. */
+export function undoOf(...made: Made[]): (() => Promise<void>) | undefined {
+  const all = made.filter(x => x.change && x.after);
+  if (all.length === 0) return undefined;
+  return async () => {
+    const { complaint } = await sendEach(all, ({ key, change, after, betaIps }) =>
+      make("configs/undo", {
+        key,
+        fields: { change: change!, betaIps },
+        versions: after!.versions,
+      }),
+    );
+    if (complaint) throw new Error(complaint);
+  };
 }

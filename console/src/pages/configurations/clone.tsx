@@ -15,7 +15,7 @@ export function CloneDialog({
   onDone,
 }: {
   /** In one namespace. */
-  keys: SeenConfig[];
+  keys: Omit<SeenConfig, "version" | "gray">[];
   /** The namespace that is selected first. */
   to?: string;
   onDone?: () => void;

@@ -91,8 +91,7 @@ function CopyButton({ of: x, left, right }: { of: Compared; left: string; right:
   const open = async () => {
     const key = keyOfRow(from, x);
     const version = await readVersion(key);
-    if (version)
-      openDialog(<CloneDialog to={target} keys={[{ ...key, id: version.id, md5: version.md5 }]} />);
+    if (version) openDialog(<CloneDialog to={target} keys={[{ ...key, id: version.id }]} />);
   };
   return (
     <Act

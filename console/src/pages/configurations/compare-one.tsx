@@ -16,7 +16,7 @@ import { toCompare } from "./compare";
 import { KeyTable, statesOf, type KeyState } from "./compare-keys";
 import { discardDraft } from "./discard";
 import { useDraft } from "./drafts";
-import { fieldsOf, isEncrypted, type ConfigKey, type Version } from "./model";
+import { isEncrypted, versionFields, type ConfigKey, type Version } from "./model";
 import { PublishDialog } from "./publish";
 import { mayChange } from "./rights";
 
@@ -28,7 +28,7 @@ const Place = ({ of: x }: { of: ConfigKey }) => (
 );
 
 function useVersion(key: ConfigKey) {
-  const known = useLive<Version>("v3/console/cs/config", fieldsOf(key));
+  const known = useLive<Version>("v3/console/cs/config", versionFields(key));
   const isMissing = known.refusal?.status === 404;
   return { known, isMissing, version: isMissing ? undefined : known.answer };
 }

@@ -1,6 +1,6 @@
 /** What a configuration has besides its content. */
 import { phrase, t } from "../../words/language";
-import { types, type Details } from "./model";
+import { types, type Details, type StoredDetails } from "./model";
 
 export function FormatField({
   value,
@@ -64,21 +64,23 @@ export function DetailFields({
   );
 }
 
+export function detailTitle(name: string): string {
+  const others = { type: t("Format"), config_tags: t("Tags"), clients: t("Clients") };
+  return [...detailNames(), ...Object.entries(others)].find(x => x[0] === name)?.[1] ?? name;
+}
+
 /** Changes besides the text. */
-export function DetailChanges({ old, next }: { old: Details; next: Details }) {
-  const names: [keyof Details, string][] = [
-    ["type", t("Format")],
-    ...detailNames().map(([x, title]): [keyof Details, string] => [x, title]),
-  ];
+export function DetailChanges<T extends Details | StoredDetails>(props: { old: T; next: T }) {
+  const { old, next } = props as Record<"old" | "next", StoredDetails>;
   return (
     <>
-      {names
-        .filter(([x]) => old[x] !== next[x])
-        .map(([x, title]) => (
+      {Object.keys({ ...old, ...next })
+        .filter(x => (old[x] ?? "") !== (next[x] ?? ""))
+        .map(x => (
           <p key={x}>
             {phrase(
               "{0}: {2} → {1}",
-              title,
+              detailTitle(x),
               <strong>{next[x] || t("none")}</strong>,
               <span class="soft">{old[x] || t("none")}</span>,
             )}

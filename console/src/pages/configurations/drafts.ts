@@ -1,6 +1,7 @@
 /** Unfinished texts of configurations. They stay while the user looks at other pages. */
 import { useEffect, useState } from "preact/hooks";
 import { readUnsaved, writeUnsaved } from "../../api/unsaved";
+import type { Target } from "./changes";
 import { detailsOf, fullName, type ConfigKey, type Details, type Version } from "./model";
 
 export interface Content {
@@ -13,6 +14,8 @@ export interface Draft extends Content {
   base?: Content | undefined;
   /** Where it belongs, if it is new. */
   name?: Pick<ConfigKey, "group" | "dataId">;
+  /** What the user had entered in the dialog when it became a merge. */
+  entered?: { audience: Target; message: string };
 }
 
 const watchers = new Set<() => void>();

@@ -10,8 +10,11 @@ import { Pager, Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { sentence, t } from "../../words/language";
 import { tagOf } from "./changes";
+import { DetailChanges } from "./details";
 import {
+  detailsIn,
   fieldsOf,
+  versionFields,
   type ConfigKey,
   type HistoryDiff,
   type HistoryRow,
@@ -20,7 +23,7 @@ import {
 } from "./model";
 import { openRollback } from "./rollback";
 import { toRollout, useRollouts } from "./rollouts";
-import { operationOf } from "./versions";
+import { operationOf, sideOf } from "./versions";
 
 const pageSize = 20;
 
@@ -160,25 +163,28 @@ export function HistoryPart(props: Props) {
 function Change({ row, ...props }: Props & { row: HistoryRow }) {
   const { configKey: key, version } = props;
   const known = useRead<HistoryDiff>("v3/console/cs/history/diff", {
-    ...fieldsOf(key),
+    ...versionFields(key),
     nid: row.id,
   });
   if (!known.answer) return <Waiting of={known} />;
-  const { originalContent: before, updatedContent: after } = known.answer;
+  const [before, after] = [sideOf(known.answer, true), sideOf(known.answer, false)];
   const operation = operationOf(row);
   return (
-    <Comparison
-      old={before}
-      next={after}
-      type={version?.type ?? "text"}
-      oldTitle={operation === "I" ? t("(empty)") : sentence("Before version {0}", row.id)}
-      nextTitle={
-        operation === "D"
-          ? row.grayName === rolloutName
-            ? rolloutWord(row)
-            : t("(deleted)")
-          : sentence("Version {0} by {1}", row.id, row.srcUser ?? row.srcIp)
-      }
-    />
+    <div class="stack">
+      <Comparison
+        old={before.content}
+        next={after.content}
+        type={version?.type ?? "text"}
+        oldTitle={operation === "I" ? t("(empty)") : sentence("Before version {0}", row.id)}
+        nextTitle={
+          operation === "D"
+            ? row.grayName === rolloutName
+              ? rolloutWord(row)
+              : t("(deleted)")
+            : sentence("Version {0} by {1}", row.id, row.srcUser ?? row.srcIp)
+        }
+      />
+      {operation === "U" && <DetailChanges old={detailsIn(before)} next={detailsIn(after)} />}
+    </div>
   );
 }

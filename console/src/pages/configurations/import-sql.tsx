@@ -91,7 +91,7 @@ export function SqlImportDialog({ file, children }: { file: File; children: Comp
   );
   const plan = preview.answer;
   const act = async () => {
-    const done = await post(file, admin, { overwrite, digest: plan!.digest }).catch(
+    const done = await post(file, admin, { overwrite, ifVersion: plan!.digest }).catch(
       (failed: unknown) => {
         preview.again();
         if (!(failed instanceof Refusal && failed.isConflict)) throw failed;

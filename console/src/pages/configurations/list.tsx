@@ -68,7 +68,7 @@ export function ConfigList({ place }: { place: Place }) {
     );
   const seen = [...chosen].map(([name, marked]) => {
     const x = rows.find(y => rowName(y) === name) ?? marked;
-    return { ...keyOfRow(namespace, x), id: x.id, md5: x.md5 ?? "" };
+    return { ...keyOfRow(namespace, x), id: x.id, version: x.version, gray: x.gray };
   });
 
   return (

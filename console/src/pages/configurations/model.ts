@@ -10,6 +10,8 @@ export interface ConfigKey {
 /** `v3/console/cs/config`: the version that all clients see, except for those of gray versions. */
 export interface Version {
   id: string;
+  /** Covers the content, the details and the open rollout. Needs `versionFields`. */
+  version: string;
   type: string;
   md5: string;
   content: string;
@@ -37,6 +39,16 @@ export const detailsOf = (x: Omit<Details, "desc" | "configTags"> & Partial<Vers
   appName: x.appName,
 });
 
+/** Details as nacre's own calls name them. */
+export type StoredDetails = Record<string, string | undefined>;
+
+export const detailsIn = (x: StoredDetails): Details => ({
+  type: x.type ?? "text",
+  desc: x.desc ?? "",
+  configTags: x.config_tags ?? "",
+  appName: x.appName ?? "",
+});
+
 /** A row of `nacre/admin/configs/list` */
 export interface ConfigRow {
   id: string;
@@ -47,12 +59,12 @@ export interface ConfigRow {
   type: string;
   description: string;
   /** Null if only gray versions exist. */
-  md5: string | null;
+  version: string | null;
   bytes: number | null;
   modifiedBy: string | null;
   modifiedFrom: string | null;
   modifiedAt: number;
-  gray: { name: string; clients: string }[];
+  gray: Pick<GrayVersion, "name" | "clients" | "version">[];
   /** The first line that contains the text of the search. */
   line?: string;
   lineNumber?: number;
@@ -96,6 +108,9 @@ export interface GrayVersion {
   /** The labels of its clients, such as `zone=a,b && app=web`. */
   rule?: string;
   priority?: number;
+  version: string;
+  /** Those that the configuration has after a promotion. */
+  details: StoredDetails;
   md5: string;
   bytes: number;
   modifiedAt: number;
@@ -138,7 +153,10 @@ export interface HistoryDiff {
   updatedContent: string;
   originalEncryptedDataKey: string;
   updatedEncryptedDataKey: string;
-  /** The details of the new version as JSON. */
+  originalAppName: string;
+  updatedAppName: string;
+  /** The other details as JSON. Empty if there is no such version. */
+  originalExtInfo: string;
   updateExtInfo: string;
 }
 
@@ -148,6 +166,8 @@ export const fieldsOf = ({ namespace, group, dataId }: ConfigKey) => ({
   groupName: group,
   namespaceId: namespace,
 });
+
+export const versionFields = (key: ConfigKey) => ({ ...fieldsOf(key), withVersion: true });
 
 /** `group@@name`, as nacre's calls want it. */
 export const fullName = (x: { group: string; dataId: string }): string => `${x.group}@@${x.dataId}`;
@@ -163,13 +183,8 @@ export const keyOfRow = (
   dataId: x.dataId,
 });
 
-/** A configuration as the user has seen it. */
-export interface SeenConfig extends ConfigKey {
-  /** Exports and clones name configurations by this number. */
-  id: string;
-  /** Empty if only gray versions exist. */
-  md5: string;
-}
+/** A configuration as the user has seen it. Exports and clones name it by its `id`. */
+export type SeenConfig = ConfigKey & Pick<ConfigRow, "id" | "version" | "gray">;
 
 export const types = ["yaml", "properties", "json", "xml", "toml", "html", "text"];
 

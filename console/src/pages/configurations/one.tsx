@@ -35,6 +35,7 @@ import {
   isEncrypted,
   shortName,
   toNew,
+  versionFields,
   type ConfigKey,
   type ConfigList,
   type Counts,
@@ -52,7 +53,7 @@ import { operationOf } from "./versions";
 
 /** What is known about a configuration, also if it is gone. */
 function useConfig(key: ConfigKey) {
-  const known = useLive<Version>("v3/console/cs/config", fieldsOf(key));
+  const known = useLive<Version>("v3/console/cs/config", versionFields(key));
   const isMissing = known.refusal?.status === 404;
   const { answer: listening } = useLive<AllNodes<Listening>>("nacre/admin/configs/listening", {
     namespaceId: key.namespace,
@@ -76,7 +77,7 @@ function useConfig(key: ConfigKey) {
     known: isMissing ? {} : known,
     version: isMissing ? undefined : known.answer,
     counts: added(listening)?.configs[0],
-    grayCount: row?.gray.length,
+    gray: row?.gray,
     /** The last change, if there is no version for all clients. */
     last,
     isReady: isMissing ? !!history && !!list : !!known.answer,
@@ -108,7 +109,7 @@ export function ConfigPage({
   const home = useOtherHome(key);
   const canChange = mayChange(useMe(), key) && !home;
   const needsReview = useNeedsReview([key]);
-  const { known, version, counts, grayCount, last, isReady, isUnknown } = useConfig(key);
+  const { known, version, counts, gray, last, isReady, isUnknown } = useConfig(key);
   if (isReady && isUnknown) return <NoConfig configKey={key} canChange={canChange} />;
   const crumbs = [
     <a href={to("configurations", "", { ns: key.namespace })}>{t("Configurations")}</a>,
@@ -140,7 +141,10 @@ export function ConfigPage({
         answer={version ? <Present version={version} counts={counts} /> : <Gone last={last} />}
         actions={
           version && (
-            <Actions seen={{ ...key, id: version.id, md5: version.md5 }} canChange={canChange} />
+            <Actions
+              seen={{ ...key, id: version.id, version: version.version, gray: gray ?? [] }}
+              canChange={canChange}
+            />
           )
         }
       />
@@ -157,7 +161,7 @@ export function ConfigPage({
           tabs={[
             { id: "content", title: t("Content") },
             { id: "clients", title: t("Listeners"), count: counts?.clients ?? undefined },
-            { id: "gray", title: t("Gray versions"), count: grayCount },
+            { id: "gray", title: t("Gray versions"), count: gray?.length },
             { id: "history", title: t("History") },
           ]}
         />

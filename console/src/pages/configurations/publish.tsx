@@ -8,8 +8,9 @@ import { optionsFor, quoted } from "../../parts/basics";
 import { openDialog } from "../../parts/dialog";
 import { namespaceName } from "../../parts/namespace";
 import { plural, sentence, t } from "../../words/language";
-import { asRollout, toPublish } from "../review/proposals";
+import { detailFields, type Proposal } from "../review/proposals";
 import { AskOrSubmit } from "../review/submit";
+import { normalList } from "./addresses";
 import { AudienceFields, isComplete } from "./audience";
 import { grayNameOf, type Target } from "./changes";
 import { DetailChanges } from "./details";
@@ -17,7 +18,7 @@ import { isOutdated, writeDraft } from "./drafts";
 import { everywhere, stateFields } from "./listeners";
 import { MergeDialog } from "./merge";
 import { detailsOf, type ConfigState } from "./model";
-import { normalAudience, publishDraft, type DraftToPublish } from "./publish-draft";
+import { publishDraft, type DraftToPublish } from "./publish-draft";
 import { EndsRollout } from "./rollout-notices";
 import { useSyntax } from "./syntax";
 import { readVersion } from "./versions";
@@ -30,20 +31,14 @@ export const PublishDialog = (props: DraftToPublish) =>
     <Publish {...props} />
   );
 
-/** @returns false if the conflict is not about the version for all clients */
-async function offerMerge(props: DraftToPublish): Promise<boolean> {
-  const version = await readVersion(props.configKey);
-  if (!version || version.md5 === props.version?.md5) return false;
-  openDialog(<MergeDialog {...props} version={version} />);
-  return true;
-}
-
 function Publish(props: DraftToPublish) {
-  const { configKey: key, version, draft } = props;
-  const [audience, choose] = useState<Target>({ kind: "all" });
-  const [typed, type] = useState("");
+  const { configKey: key, draft } = props;
+  const [version, show] = useState(props.version);
+  const [audience, choose] = useState<Target>(draft.entered?.audience ?? { kind: "all" });
+  const [typed, type] = useState(draft.entered?.message ?? "");
   const message = typed.trim();
-  const state = everywhere(useRead<AllNodes<ConfigState>>("nacre/admin/configs", stateFields(key)));
+  const known = useRead<AllNodes<ConfigState>>("nacre/admin/configs", stateFields(key));
+  const state = everywhere(known);
   const syntax = useSyntax({ key, content: draft.text, type: draft.details.type });
   const { isInSteps } = audience;
   const isUnchanged = draft.text === version?.content;
@@ -52,22 +47,32 @@ function Publish(props: DraftToPublish) {
   const keeping =
     state?.clients.filter(x => x.grayVersion && (isUnchanged || x.grayVersion !== rolloutName))
       .length ?? 0;
-  const replaced = isGray
-    ? state?.grayVersions.find(x => x.name === grayNameOf(audience))
-    : version;
-  const proposal = toPublish({
+  const proposal: Proposal = {
     key,
-    content: draft.text,
-    details: draft.details,
-    audience: normalAudience(audience),
-    replaces: replaced?.md5 ?? "",
-  });
+    fields: {
+      content: draft.text,
+      ...detailFields(draft.details),
+      ...(audience.kind === "tag" && { tag: audience.tag }),
+      ...(audience.kind === "addresses" && { betaIps: normalList(audience.clients) }),
+    },
+    versions: [version?.version],
+    gray: state?.grayVersions.filter(x => x.name === grayNameOf(audience)) ?? [],
+    action: isInSteps ? "rollout" : undefined,
+  };
+  const showNew = async () => {
+    const now = await readVersion(key);
+    const kept = { ...draft, entered: { audience, message } };
+    if (isOutdated(draft, now)) openDialog(<MergeDialog {...props} draft={kept} version={now!} />);
+    else show(now);
+    known.again();
+    return true;
+  };
   return (
     <AskOrSubmit
-      proposals={[isInSteps ? asRollout(proposal) : proposal]}
+      proposals={[proposal]}
       syntax={syntax}
       onSubmitted={() => writeDraft(props.draftKey, undefined)}
-      onMessage={type}
+      typed={[typed, type]}
       command={
         !isGray &&
         !isInSteps &&
@@ -75,10 +80,10 @@ function Publish(props: DraftToPublish) {
       }
       title={sentence("Publish {0} in {1}?", key.dataId, namespaceName(key.namespace))}
       confirm={isInSteps ? t("Start rollout") : t("Publish")}
-      onConflict={() => offerMerge(props)}
+      onConflict={showNew}
       isWide
       isReady={isComplete(audience) && (!isGray || !!state)}
-      act={force => publishDraft({ ...props, message, force }, audience, state)}
+      act={more => publishDraft({ ...props, version }, proposal, more, audience, state)}
     >
       <Comparison
         old={version?.content ?? ""}
@@ -92,8 +97,8 @@ function Publish(props: DraftToPublish) {
         nextTitle={t("New")}
         isFirst
       />
-      {version && !isGray && <DetailChanges old={detailsOf(version)} next={draft.details} />}
-      {version && (
+      {version && <DetailChanges old={detailsOf(version)} next={draft.details} />}
+      {props.version && (
         <AudienceFields
           value={audience}
           state={state}

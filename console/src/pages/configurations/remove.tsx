@@ -1,19 +1,16 @@
 /** Removes configurations. The history can bring them back. */
 import { useRead } from "../../api/live";
 import type { AllNodes } from "../../api/node";
-import { Conflict } from "../../api/unchanged";
 import { optionsFor, quoted } from "../../parts/basics";
 import { say } from "../../parts/dialog";
 import { namespaceName } from "../../parts/namespace";
 import { plural, sentence, t } from "../../words/language";
-import { toRemove } from "../review/proposals";
+import type { Proposal } from "../review/proposals";
 import { AskOrSubmit } from "../review/submit";
-import { removeConfig } from "./changes";
+import { make, sendEach, undoOf } from "./changes";
 import { added } from "./listeners";
 import { fullName, type ConfigKey, type Listening, type SeenConfig } from "./model";
 import { EndsRollout } from "./rollout-notices";
-import { undoRemoval } from "./undo";
-import { findGray } from "./versions";
 
 /** Longer lists are shown with a number at their end. */
 export const namesMax = 12;
@@ -39,32 +36,22 @@ export function RemoveDialog({ keys, onDone }: { keys: SeenConfig[]; onDone?: ()
   });
   const counts = added(answer)?.configs.flatMap(x => x.clients ?? []) ?? [];
   const waiting = counts.reduce((sum, x) => sum + x, 0);
+  const proposals = keys.map((x): Proposal => ({
+    key: x,
+    fields: {},
+    versions: [x.version],
+    gray: x.gray,
+    action: "remove",
+  }));
   const act = async () => {
-    // The history doesn't keep the clients of beta versions, but they are needed to restore one.
-    const betas = new Map<ConfigKey, string>();
-    const removed: ConfigKey[] = [];
-    const failures: string[] = [];
-    for (const key of keys)
-      try {
-        const beta = await findGray(key, "beta");
-        if (beta) betas.set(key, beta.clients);
-        await removeConfig(key, key.md5);
-        removed.push(key);
-      } catch (failed) {
-        if (keys.length === 1) throw failed;
-        failures.push((failed as Error).message);
-        if (!(failed instanceof Conflict)) break; // the others would fail too
-      }
+    const { done, complaint } = await sendEach(proposals, x => make("remove", x));
     onDone?.();
-    const what = keys.length === 1 ? first!.dataId : plural(removed.length, "configuration");
-    say(
-      [sentence("Deleted {0}.", what), ...failures.slice(0, 3)].join(" "),
-      removed.length > 0 ? () => undoRemoval(removed, betas) : undefined,
-    );
+    const what = keys.length === 1 ? first!.dataId : plural(done.length, "configuration");
+    say(`${sentence("Deleted {0}.", what)} ${complaint}`, undoOf(...done));
   };
   return (
     <AskOrSubmit
-      proposals={keys.map(x => toRemove(x))}
+      proposals={proposals}
       onSubmitted={onDone}
       command={
         keys.length === 1 &&

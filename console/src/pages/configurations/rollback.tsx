@@ -1,6 +1,6 @@
 /** Publishes an earlier version again. */
+import { useState } from "preact/hooks";
 import { useRead } from "../../api/live";
-import { change } from "../../api/node";
 import { Comparison } from "../../editor/comparison";
 import { go, toConfig } from "../../frame/place";
 import { optionsFor, quoted } from "../../parts/basics";
@@ -9,12 +9,14 @@ import { namespaceName } from "../../parts/namespace";
 import { Waiting } from "../../parts/waiting";
 import { sentence, t } from "../../words/language";
 import { useNeedsReview } from "../review/model";
-import { toPublish } from "../review/proposals";
 import { AskOrSubmit } from "../review/submit";
-import { namingConflict, replacing, undoPublish } from "./changes";
-import { fieldsOf, type ConfigKey, type HistoryDiff, type HistoryRow, type Version } from "./model";
+import { make, undoOf } from "./changes";
+import { DetailChanges } from "./details";
+import { detailsIn, detailsOf, versionFields } from "./model";
+import type { ConfigKey, HistoryDiff, HistoryRow, Version } from "./model";
 import { EndsRollout } from "./rollout-notices";
 import { useSyntax } from "./syntax";
+import { readVersion, sideOf } from "./versions";
 
 interface Target {
   configKey: ConfigKey;
@@ -33,55 +35,51 @@ export function openRollback(
 
 function RollbackDialog({
   configKey: key,
-  version,
+  version: first,
   id,
   isBefore,
 }: Target & { id: string; isBefore: boolean }) {
-  const fields = { ...fieldsOf(key), nid: id };
-  const known = useRead<HistoryDiff>("v3/console/cs/history/diff", fields);
-  const diff = known.answer;
-  const content = (isBefore ? diff?.originalContent : diff?.updatedContent) ?? "";
-  const encryptedDataKey = isBefore
-    ? diff?.originalEncryptedDataKey
-    : diff?.updatedEncryptedDataKey;
-  const replaces = version?.md5 ?? "";
+  const [version, show] = useState(first);
+  const known = useRead<HistoryDiff>("v3/console/cs/history/diff", {
+    ...versionFields(key),
+    nid: id,
+  });
+  const old = known.answer && sideOf(known.answer, isBefore);
+  const { content = "", encryptedDataKey, type = "" } = old ?? {};
+  const seen = { key, versions: [version?.version] };
   const needsReview = useNeedsReview([key]);
   // A way back shows the verdict, but neither waits for it nor is refused.
-  const { notice } = useSyntax({ key, content, encryptedDataKey, type: version?.type ?? "" });
+  const { notice } = useSyntax({ key, content, encryptedDataKey, type });
   const act = async () => {
-    const path = `nacre/admin/configs/${isBefore ? "rollback" : "restore"}`;
-    await namingConflict(key, change("POST", path, fields, replacing(replaces)));
+    const call = isBefore ? "configs/rollback" : "configs/restore";
+    const made = await make(call, { ...seen, fields: { nid: id } });
     go(toConfig(key.namespace, key.group, key.dataId));
-    say(sentence("Rolled back {0}", key.dataId), () => undoPublish(key, content, version));
+    say(sentence("Rolled back {0}", key.dataId), undoOf(made));
+  };
+  const showNew = async () => {
+    show(await readVersion(key));
+    return true;
   };
   return (
     <AskOrSubmit
-      proposals={[
-        toPublish({
-          key,
-          content,
-          encryptedDataKey,
-          audience: { kind: "all" },
-          replaces,
-          force: true,
-        }),
-      ]}
+      proposals={[{ ...seen, fields: { ...old, force: true } }]}
+      onConflict={showNew}
       command={`nacre configs ${isBefore ? "undo" : "restore"} ${quoted(key.dataId)} ${id}${optionsFor(key.namespace, key.group)}`}
       title={sentence("Roll back {0} in {1}?", key.dataId, namespaceName(key.namespace))}
       confirm={t("Roll back")}
       isWide
-      isReady={!!diff}
+      isReady={!!old}
       act={act}
     >
       {notice}
-      {diff && (
+      {old && (
         <EndsRollout keys={[key]} staysOpen={!!needsReview && content === version?.content} />
       )}
-      {diff ? (
+      {old ? (
         <Comparison
           old={version?.content ?? ""}
           next={content}
-          type={version?.type ?? "text"}
+          type={type}
           oldTitle={version ? t("Current") : t("(deleted)")}
           nextTitle={t("After the rollback")}
           isFirst
@@ -89,6 +87,7 @@ function RollbackDialog({
       ) : (
         <Waiting of={known} />
       )}
+      {old && version && <DetailChanges old={detailsOf(version)} next={detailsIn(old)} />}
     </AskOrSubmit>
   );
 }

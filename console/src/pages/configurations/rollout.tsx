@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { rolloutName } from "../../api/answers";
 import { useRead } from "../../api/live";
 import type { AllNodes } from "../../api/node";
+import { Conflict } from "../../api/unchanged";
 import { Comparison } from "../../editor/comparison";
 import { go, toConfig } from "../../frame/place";
 import { Act } from "../../parts/act";
@@ -22,12 +23,13 @@ import { Pager, Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { number, phrase, plural, sentence, t } from "../../words/language";
 import { useNeedsReview } from "../review/model";
-import { undoPublish } from "./changes";
+import { make, undoOf } from "./changes";
+import { DetailChanges } from "./details";
 import { clientsOf, type GrayProps } from "./gray";
 import { everywhere, stateFields, type Client, type Everywhere } from "./listeners";
-import type { ConfigState } from "./model";
+import { detailsIn, detailsOf, type ConfigState } from "./model";
 import { byAddress, nextStep } from "./rollout-steps";
-import { changeRollout, type Rollout } from "./rollouts";
+import { changeRollout, requireOpen, type Rollout } from "./rollouts";
 import { useSyntax } from "./syntax";
 
 type Props = GrayProps & { rollout: Rollout };
@@ -121,16 +123,19 @@ function Doubts({ rollout, state }: Pick<Props, "rollout" | "state">) {
   );
 }
 
-const Difference = ({ version, content, isFirst }: Props & { isFirst?: boolean }) =>
+const Difference = ({ version, gray, content, isFirst }: Props & { isFirst?: boolean }) =>
   content ? (
-    <Comparison
-      old={version?.content ?? ""}
-      next={content.content}
-      type={version?.type ?? "text"}
-      oldTitle={t("Published version")}
-      nextTitle={t("Rollout")}
-      isFirst={!!isFirst}
-    />
+    <>
+      <Comparison
+        old={version?.content ?? ""}
+        next={content.content}
+        type={version?.type ?? "text"}
+        oldTitle={t("Published version")}
+        nextTitle={t("Rollout")}
+        isFirst={!!isFirst}
+      />
+      {version && <DetailChanges old={detailsOf(version)} next={detailsIn(gray.details)} />}
+    </>
   ) : (
     <p class="soft">{content === null && t("Failed to load the content.")}</p>
   );
@@ -176,13 +181,17 @@ function FinishDialog(props: Props) {
   const others = [...byAddress(state.clients).values()].flat().length - clientsOf(state, gray);
   const needsReview = useNeedsReview([key]);
   // The node only refuses a broken content at the start.
-  const { notice } = useSyntax({ key, ...content!, type: version?.type ?? "" });
+  const { notice } = useSyntax({ key, ...content!, type: gray.details.type ?? "" });
   const act = async () => {
-    await changeRollout(key, rollout.id, "finish");
+    const seen = { key, fields: { id: rollout.id }, versions: [version?.version], gray: [gray] };
+    const made = await make("rollouts/finish", seen).catch(async (failed: unknown) => {
+      if (failed instanceof Conflict) await requireOpen(key, rollout.id);
+      throw failed;
+    });
     go(toConfig(key.namespace, key.group, key.dataId, "clients"));
     say(
       sentence("Published {0} to all clients", key.dataId),
-      needsReview ? undefined : () => undoPublish(key, content!.content, version),
+      needsReview ? undefined : undoOf(made),
     );
   };
   return (

@@ -1,10 +1,10 @@
 /** Rollouts: gray versions that reach more and more addresses, and then become the formal version. */
 import { rolloutsPath } from "../../api/answers";
 import { useLive } from "../../api/live";
-import { change, Refusal, type Fields } from "../../api/node";
-import { Conflict } from "../../api/unchanged";
+import { change, get, Refusal, type Fields } from "../../api/node";
 import { toConfig } from "../../frame/place";
 import { t } from "../../words/language";
+import { Ended } from "./changes";
 import { fieldsOf, type ConfigKey } from "./model";
 
 /** A row of `nacre/admin/rollouts` */
@@ -40,28 +40,24 @@ export function useRollouts(keys: ConfigKey[]): Rollout[] {
   );
 }
 
-const isConflict = (x: unknown): boolean => x instanceof Refusal && x.status === 409;
+const ended = (key: ConfigKey) =>
+  new Ended(key, t("This rollout has already ended, so nothing was changed."));
 
-/** @param fields those of a draft. Returns the id. */
-export async function startRollout(key: ConfigKey, fields: Fields): Promise<number> {
-  try {
-    return (await change<{ id: number }>("POST", rolloutsPath, fields)).id;
-  } catch (failed) {
-    throw isConflict(failed) ? new Conflict(key.dataId) : failed;
-  }
+/** After a conflict: throws if the reason is the end of this rollout. */
+export async function requireOpen(key: ConfigKey, id: number): Promise<void> {
+  const { rollouts } = await get<Rollouts>(rolloutsPath, fieldsOf(key));
+  if (!rollouts.some(x => x.id === id)) throw ended(key);
 }
 
 export async function changeRollout(
   key: ConfigKey,
   id: number,
-  step: "widen" | "finish" | "stop",
+  step: "widen" | "stop",
   more: Fields = {},
 ): Promise<void> {
   try {
     await change("POST", `${rolloutsPath}/${step}`, { ...fieldsOf(key), id, ...more });
   } catch (failed) {
-    if (!isConflict(failed)) throw failed;
-    const message = t("This rollout has already ended, so nothing was changed.");
-    throw Object.assign(new Conflict(key.dataId), { message });
+    throw failed instanceof Refusal && failed.status === 409 ? ended(key) : failed;
   }
 }

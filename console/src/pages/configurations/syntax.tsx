@@ -102,13 +102,14 @@ export function useSyntax(x: Subject): Verdict {
   const isWanted = !!content && !isEncrypted(key.dataId, x.encryptedDataKey);
   useEffect(() => {
     if (!isWanted) return;
+    set("pending");
     const timer = setTimeout(() => setSlow(true), awaitedMs);
     change<Check>("POST", "nacre/admin/configs/check", { ...fieldsOf(key), type, content }).then(
       set,
       () => set("failed"),
     );
     return () => clearTimeout(timer);
-  }, [isWanted]); // a dialog has only one content
+  }, [isWanted, content, type]);
   return {
     ...useVerdict(x, isWanted ? check : null),
     isAwaited: isWanted && check === "pending" && !isSlow,

@@ -7,10 +7,10 @@ import { Ask, say } from "../../parts/dialog";
 import { namespaceName } from "../../parts/namespace";
 import { Waiting } from "../../parts/waiting";
 import { plural, sentence, t } from "../../words/language";
+import { undoOf } from "./changes";
 import { StepsPreview, usePreview, type Step } from "./preview";
 import { EndsRollout } from "./rollout-notices";
 import type { Plan, Policy, Transfer, TransferReport } from "./transfer";
-import { lastChangeIn, undoWritten, writtenSince } from "./undo";
 
 const pathOfFile = (x: { group: string; dataId: string }): string => `${x.group}/${x.dataId}`;
 
@@ -104,18 +104,20 @@ export function TransferDialog({
   const plan = preview.answer;
   const replaced = plan?.planData.filter(x => x.action === "replace") ?? [];
   const act = async () => {
-    const since = await lastChangeIn(namespace);
-    const report = await transfer!({ policy, digest: plan!.digest }).catch((failed: unknown) => {
+    const report = await transfer!({ policy, ifVersion: plan!.digest }).catch((failed: unknown) => {
       if (!(failed instanceof Refusal && failed.isConflict)) throw failed;
       preview.again();
       throw new Error(
         t("Someone else has changed some of these configurations. Review the new preview."),
       );
     });
-    // It is done, whatever happens to this read.
-    const written = await writtenSince(namespace, since, plan!).catch(() => []);
+    const made = (report.changeData ?? []).map(({ group, dataId, change, version }) => ({
+      key: { namespace, group, dataId },
+      change,
+      after: { name: dataId, versions: [version] },
+    }));
     onDone?.();
-    say(resultOf(report, namespace), written.length > 0 ? () => undoWritten(written) : undefined);
+    say(resultOf(report, namespace), undoOf(...made));
   };
   return (
     <Ask title={title} confirm={confirm} isWide isReady={!!plan?.planData.length} act={act}>

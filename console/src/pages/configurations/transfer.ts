@@ -17,6 +17,8 @@ export interface TransferReport {
   failData?: (Named & { reason: string })[];
   /** These are saved nevertheless. */
   warningData?: (Named & { reason: string })[];
+  /** What it has really changed, each with its number in the history. */
+  changeData?: (Named & { change: number | null; version: string })[];
   skipData?: Named[];
   unrecognizedData?: { itemName: string; reason: string }[];
 }

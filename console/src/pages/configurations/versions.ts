@@ -4,12 +4,13 @@ import { get, getValue, pathOf, Refusal } from "../../api/node";
 import {
   fieldsOf,
   fullName,
+  versionFields,
   type ConfigKey,
   type ConfigState,
   type GrayVersion,
   type HistoryDiff,
   type HistoryRow,
-  type Page,
+  type StoredDetails,
   type Version,
 } from "./model";
 
@@ -23,7 +24,7 @@ async function orNothing<T>(answer: Promise<T>): Promise<T | undefined> {
 }
 
 export const readVersion = (key: ConfigKey): Promise<Version | undefined> =>
-  orNothing(getValue<Version>("v3/console/cs/config", fieldsOf(key)));
+  orNothing(getValue<Version>("v3/console/cs/config", versionFields(key)));
 
 export async function findGray(key: ConfigKey, name: string): Promise<GrayVersion | undefined> {
   const state = await get<ConfigState>("nacre/admin/configs", {
@@ -35,29 +36,27 @@ export async function findGray(key: ConfigKey, name: string): Promise<GrayVersio
 
 // --- history ---
 
-/** The latest changes, the newest first. */
-export const readHistory = async (key: ConfigKey, pageSize: number): Promise<HistoryRow[]> =>
-  (
-    await getValue<Page<HistoryRow>>("v3/console/cs/history/list", {
-      ...fieldsOf(key),
-      pageNo: 1,
-      pageSize,
-    })
-  ).pageItems;
-
-export const readDiff = (key: ConfigKey, nid: string): Promise<HistoryDiff> =>
-  getValue<HistoryDiff>("v3/console/cs/history/diff", { ...fieldsOf(key), nid });
+/** The version before or after a change, with all details. Those that it lacks are empty. */
+export function sideOf(x: HistoryDiff, isBefore: boolean) {
+  const text = isBefore ? x.originalExtInfo : x.updateExtInfo;
+  const more = JSON.parse(text || "{}") as StoredDetails;
+  return {
+    content: isBefore ? x.originalContent : x.updatedContent,
+    encryptedDataKey: isBefore ? x.originalEncryptedDataKey : x.updatedEncryptedDataKey,
+    appName: isBefore ? x.originalAppName : x.updatedAppName,
+    type: more.type ?? "",
+    desc: more.c_desc ?? "",
+    config_tags: more.config_tags ?? "",
+    use: more.c_use ?? "",
+    effect: more.effect ?? "",
+    schema: more.c_schema ?? "",
+  };
+}
 
 /** Created, changed or removed. */
 export type Operation = "I" | "U" | "D";
 
 export const operationOf = (x: HistoryRow): Operation => x.opType.trim() as Operation;
-
-/** The last change of the version for all clients, unless it has removed it. */
-async function readLastDiff(key: ConfigKey): Promise<HistoryDiff | undefined> {
-  const last = (await readHistory(key, 500)).find(x => !x.grayName);
-  return last && operationOf(last) !== "D" ? await readDiff(key, last.id) : undefined;
-}
 
 export interface GrayContent {
   md5: string;
@@ -73,18 +72,5 @@ export function awaitGray(key: ConfigKey, x: GrayVersion, stop: AbortSignal): Pr
   return awaitAnswer<Version>(path, found => found.md5 === x.md5, stop);
 }
 
-export async function readGray(key: ConfigKey, grayName: string): Promise<GrayContent | undefined> {
-  const found = await orNothing(getValue<Version>(grayPath, { ...fieldsOf(key), grayName }));
-  return (
-    found && { md5: found.md5, content: found.content, encryptedDataKey: found.encryptedDataKey }
-  );
-}
-
-/** Details that the console's calls don't show. A publish without them would remove them. */
-export async function readHiddenDetails(key: ConfigKey): Promise<Record<string, string>> {
-  const diff = await readLastDiff(key);
-  if (!diff?.updateExtInfo) return {};
-  const more = JSON.parse(diff.updateExtInfo) as Record<string, string | undefined>;
-  const found = { use: more.c_use, effect: more.effect, schema: more.c_schema };
-  return Object.fromEntries(Object.entries(found).filter((x): x is [string, string] => !!x[1]));
-}
+export const readGray = (key: ConfigKey, grayName: string): Promise<GrayContent | undefined> =>
+  orNothing(getValue<Version>(grayPath, { ...fieldsOf(key), grayName }));

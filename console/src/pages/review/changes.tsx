@@ -1,6 +1,7 @@
 /** What a draft would change. */
 import { Comparison } from "../../editor/comparison";
-import { phrase, sentence, t } from "../../words/language";
+import { sentence, t } from "../../words/language";
+import { DetailChanges } from "../configurations/details";
 import { EndsRollout } from "../configurations/rollout-notices";
 import { useVerdict, type Verdict } from "../configurations/syntax";
 import { isOpen, keyOfDraft, type ComparedDraft, type ComparedVersion } from "./model";
@@ -17,33 +18,6 @@ export function useDraftSyntax(x: ComparedDraft): Verdict {
 /** Everything besides the content, by its name. */
 function fieldsIn(x: ComparedVersion | null): Record<string, string | undefined> {
   return { ...x?.details, clients: x?.clients, encryptedDataKey: x?.encryptedDataKey };
-}
-
-function FieldChanges({ draft: { current, proposed } }: { draft: ComparedDraft }) {
-  const titles: Record<string, string | undefined> = {
-    type: t("Format"),
-    desc: t("Description"),
-    config_tags: t("Tags"),
-    appName: t("Application"),
-    clients: t("Clients"),
-  };
-  const [old, next] = [fieldsIn(current), fieldsIn(proposed)];
-  return (
-    <>
-      {Object.keys({ ...old, ...next })
-        .filter(x => (old[x] ?? "") !== (next[x] ?? ""))
-        .map(x => (
-          <p key={x}>
-            {phrase(
-              "{0}: {2} → {1}",
-              titles[x] ?? x,
-              <strong>{next[x] || t("none")}</strong>,
-              <span class="soft">{old[x] || t("none")}</span>,
-            )}
-          </p>
-        ))}
-    </>
-  );
 }
 
 export function DraftChanges({ draft, isFirst }: { draft: ComparedDraft; isFirst?: boolean }) {
@@ -74,7 +48,7 @@ export function DraftChanges({ draft, isFirst }: { draft: ComparedDraft; isFirst
         nextTitle={proposed ? sentence("Draft {0}", draft.id) : t("(deleted)")}
         isFirst={!!isFirst}
       />
-      {proposed && <FieldChanges draft={draft} />}
+      {proposed && <DetailChanges old={fieldsIn(current)} next={fieldsIn(proposed)} />}
     </div>
   );
 }

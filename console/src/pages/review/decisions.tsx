@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import { draftsPath } from "../../api/answers";
 import { change } from "../../api/node";
+import { changeSeen } from "../../api/unchanged";
 import { Command } from "../../parts/basics";
 import { Ask, say } from "../../parts/dialog";
 import { namespaceName } from "../../parts/namespace";
@@ -17,8 +18,9 @@ export function ApproveDialog({ draft }: { draft: ComparedDraft }) {
   const time = usePublishTime(t("Now"), draft.publishAt);
   const { isBroken } = useDraftSyntax(draft);
   const act = async () => {
-    const fields = { id, digest, publishAt: time.at };
-    const done = await change<DraftRow>("POST", `${draftsPath}/approve`, fields);
+    const fields = { id, publishAt: time.at };
+    const seen = { name: dataId, versions: [digest] };
+    const done = (await changeSeen<DraftRow>("POST", `${draftsPath}/approve`, fields, seen)).value;
     say(
       done.publishAt
         ? sentence("Draft {0} is scheduled for {1}", id, clock(done.publishAt))

@@ -11,6 +11,7 @@ import { Namespace } from "../../parts/namespace";
 import { MissingPage, Waiting } from "../../parts/waiting";
 import { exactTime, phrase, sentence, t } from "../../words/language";
 import { readDraft, writeDraft } from "../configurations/drafts";
+import { detailsIn } from "../configurations/model";
 import { mayChange } from "../configurations/rights";
 import { toRollout } from "../configurations/rollouts";
 import { DraftChanges } from "./changes";
@@ -54,16 +55,7 @@ function editAgain(x: ComparedDraft): void {
   const key = keyOfDraft(x);
   // The version that a closed or outdated draft started from is not known.
   const { content, details } = x.proposed!;
-  writeDraft(key, {
-    text: content,
-    details: {
-      type: details.type ?? "text",
-      desc: details.desc ?? "",
-      configTags: details.config_tags ?? "",
-      appName: details.appName ?? "",
-    },
-  });
-
+  writeDraft(key, { text: content, details: detailsIn(details) });
   go(toConfig(key.namespace, key.group, key.dataId));
 }
 
