@@ -132,6 +132,64 @@ def test_weight_0_then_parallel_deployment(scene):
         check(x.process.returncode == REFUSED or reason_of(x) == "undone", x)
 
 
+# A job deploys all instances, also the one that is in maintenance.
+
+
+def test_deployment_during_maintenance_then_all_restart(scene):
+    scene.begin(FIRST, SECOND, THIRD)
+    with scene.maintaining(THIRD):
+        scene.deploy(THIRD)
+        scene.offline(FIRST)
+        with scene.restarted_without(SECOND):
+            scene.replace(FIRST)
+        scene.await_lists(FIRST, SECOND)
+    scene.await_lists(FIRST, SECOND, THIRD)
+
+
+def test_all_restart_then_deployment_during_maintenance(scene):
+    """The instance in maintenance returns, but must not count as the one that remains."""
+    scene.begin(FIRST, SECOND, THIRD)
+    with scene.maintaining(THIRD):
+        with scene.restarted_without(SECOND):
+            command = scene.begin_offline(FIRST).ends(REFUSED)
+            check("use --yes" in command.errors(), command)
+        for ip in (THIRD, FIRST):
+            scene.deploy(ip)
+        scene.await_lists(FIRST, SECOND)
+    scene.await_lists(FIRST, SECOND, THIRD)
+
+
+def test_parallel_deployment_during_maintenance_then_drain(scene):
+    leader, second, third = scene.begin(FIRST, SECOND, THIRD, services=MANY_SERVICES)
+    with scene.maintaining(THIRD):
+        with scene.deploying_in_parallel({FIRST: second.address, SECOND: third.address, THIRD: third.address}):
+            wait_for(lambda: scene.failed_commands or len(listed(leader)) < 2, "a command has made or refused a change")
+            scene.drain_and_restart(leader)
+        scene.await_lists(FIRST, SECOND)
+    scene.await_lists(FIRST, SECOND, THIRD)
+
+
+def test_killed_node_then_deployment_during_maintenance(scene):
+    leader, *_ = nodes = scene.begin(FIRST, SECOND, THIRD)
+    with scene.maintaining(THIRD):
+        leader.kill()
+        for ip in (THIRD, FIRST):
+            scene.deploy(ip, server=addresses(nodes))
+        scene.await_lists(FIRST, SECOND)
+    scene.await_lists(FIRST, SECOND, THIRD)
+
+
+def test_silent_node_then_deployment_during_maintenance(scene):
+    silent, *_ = nodes = scene.begin(FIRST, SECOND, THIRD)
+    scene.subscribers = [x for x in scene.subscribers if x.served_by is not silent.process]
+    with scene.maintaining(THIRD):
+        silent.process.send_signal(signal.SIGSTOP)
+        for ip in (THIRD, FIRST):
+            scene.deploy(ip, "--ignore-down", server=addresses(nodes))
+        scene.await_lists(FIRST, SECOND)
+    scene.await_lists(FIRST, SECOND, THIRD)
+
+
 def test(run):
     def play(case):
         with contextlib.closing(Scene(run, case.__name__.removeprefix("test_"))) as scene:

@@ -20,6 +20,7 @@ LONGEST_RETRY_PAUSE_S = 2
 # A node delays a push for less than this.
 WATCHED_S = 3
 SHOWN_FAULTS = 5
+REASON = ("--reason", "deployment")
 
 
 class Scene(Site):
@@ -28,6 +29,7 @@ class Scene(Site):
         self.providers, self.subscribers = {}, []
         # The attempts of deployments that have failed.
         self.failed_commands = []
+        self.in_maintenance = set()
 
     def begin(self, *ips, services=1, has_logins=False):
         """Each address provides all services, and each node has subscribers. @returns the nodes, leader first"""
@@ -67,7 +69,7 @@ class Scene(Site):
 
     def begin_offline(self, ip, *options, node=None, server=None, timeout_s=WAIT_S):
         words = "offline", SERVICE if len(self.services) == 1 else "--everywhere", f"{ip}:8080", "--wait"
-        return Command(node or self.nodes[0], *words, "--timeout", timeout_s, *options, server=server)
+        return Command(node or self.nodes[0], *words, *REASON, "--timeout", timeout_s, *options, server=server)
 
     def end_offline(self, ip, command):
         """After a success, no list may have the instance until it is replaced. @returns the exit status"""
@@ -81,12 +83,28 @@ class Scene(Site):
         check_equal(self.end_offline(ip, command), 0, f"exit status of {command}")
 
     def replace(self, ip, server=None):
-        """Stops a provider that is offline, starts another one at its address, and clears the override."""
+        """Stops a provider that is offline, starts another one at its address, and ends the deployment's entry."""
         self.providers[ip].close()
         self.watch()
         self.start_provider(ip, first_node=1)
+        if ip not in self.in_maintenance:
+            self.allow(ip)
+        Command(self.nodes[0], "overrides", "--clear", f"{ip}:8080", *REASON, server=server).ends()
+
+    def allow(self, ip):
         on_loop(lambda: [x.offline.discard(ip) for x in self.subscribers])
-        Command(self.nodes[0], "overrides", "--clear", f"{ip}:8080", server=server).ends()
+
+    @contextlib.contextmanager
+    def maintaining(self, ip):
+        """No list may have the instance during the block, even after a deployment has replaced it."""
+        words = "--everywhere", f"{ip}:8080"
+        self.offline(ip, Command(self.nodes[0], "offline", *words, "--wait", "--reason", "new disk"))
+        self.in_maintenance.add(ip)
+        yield
+        self.watch()
+        self.in_maintenance.remove(ip)
+        self.allow(ip)
+        Command(self.nodes[-1], "online", *words).ends()
 
     def deploy(self, ip, *options, server=None):
         """Repeats `offline` like a deployment job. @returns the command that has succeeded"""
