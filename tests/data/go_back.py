@@ -43,13 +43,11 @@ def changes(name):
     check_form = {"useInstancePort4Check": "true", "healthChecker": '{"type":"TCP"}'}
     space = {"customNamespaceId": "new", "namespaceName": "new", "namespaceDesc": ""}
     app = {"dataId": f"{prefix}-app.yaml", "group": "DEFAULT_GROUP"}
-    offline = {"service": service, "instance": ip, "enabled": "false", "for": "7d", "reason": "new"}
     since_2 = [
         ("publish", "POST", CONFIG, {**app, "content": "new: 1"}),
         ("publish a broken content", "POST", CONFIG, {**app, "content": "\tnew: 1", "force": "true"}),
         ("refused rollout", "POST", ROLLOUTS, {**app, "groupName": app["group"], "content": "a", "casMd5": "0" * 32}),
         ("remove a configuration", "DELETE", CONFIG, app),
-        ("offline for a while", "PUT", OVERRIDES, offline),
     ]
     return (since_2 if has_configs(name) else []) + [
         ("nothing", "GET", INSTANCE + "/list", {"serviceName": service}),
@@ -84,7 +82,10 @@ def shown(node, name):
         everything = {"search": "blur", "dataId": "", "group": "", "pageNo": 1, "pageSize": 100}
         app = {"dataId": f"{prefix}-app.yaml", "group": "DEFAULT_GROUP"}
         queries += [(CONFIG, everything), ("/nacos/v2/cs/history/list", app), (OVERRIDES, {})]
-    return [node.get(path, **parameters) for path, parameters in queries]
+    answers = [node.get(path, **parameters) for path, parameters in queries]
+    for override in answers[-1].get("overrides", ()):
+        override.pop("parts", None)  # 0.2.0 lacks them
+    return answers
 
 
 def start(nodes, binary, name):

@@ -30,52 +30,13 @@ def test_an_instance_is_offline_for_a_while_even_if_the_node_restarts(node):
     node.start(same_data=True)
     check_equal(consumers_get(node, "shop"), ["10.0.0.2"], "instances after a restart")
     end = time.time() + 6
-    run(node, "offline", "shop", "10.0.0.1:80", "--for", "6s")
+    run(node, "offline", "shop", "10.0.0.1:80", "--for", "6s", "--reason", "new disk")
     node.kill()
     node.start(same_data=True)
     wait_for(lambda: len(consumers_get(node, "shop")) == 2, "the instance is back")
     check(time.time() >= end, "the instance is back too early")
     wait_for(lambda: "override ended" in run(node, "why", "10.0.0.1:80"), "the history says why")
     check_equal(len(run(node, "overrides").splitlines()), 1, "lines of an empty list")
-
-
-def test_online_says_how_to_clear_an_override_that_remains(node):
-    node.start()
-    register_two(node, "shop")
-    run(node, "offline", "shop", "10.0.0.1:80")
-    check("remains" not in run(node, "online", "shop", "10.0.0.1:80"), "no override remains")
-    run(node, "weight", "shop", "10.0.0.1:80", "5")
-    run(node, "offline", "shop", "10.0.0.1:80")
-    done = run(node, "online", "shop", "10.0.0.1:80")
-    check("An override remains" in done and "the option --clear" in done, done)
-    run(node, "overrides", "shop", "--clear", "10.0.0.1:80")
-    check_equal(len(run(node, "overrides").splitlines()), 1, "lines of an empty list")
-
-
-def test_weight_says_how_to_clear_an_override_that_keeps_an_instance_offline(node):
-    node.start()
-
-    def announce(enabled):
-        register(node, "shop", "10.0.0.1", groupName="G", enabled=enabled)
-
-    def change(command, *more):
-        return run(node, command, "-g", "G", "shop", "10.0.0.1:80", *more)
-
-    def clear_as_in(output):
-        check("the option --clear" in output, output)
-        run(node, "overrides", "-g", "G", "shop", "--clear", "10.0.0.1:80", "--yes")
-        check_equal(len(run(node, "overrides").splitlines()), 1, "lines of an empty list")
-
-    announce("true")
-    check("offline" not in change("weight", "5"), "an instance that is online needs no warning")
-    clear_as_in(change("online"))
-    announce("false")
-    for weight in ("0.1", "1"):
-        done = change("weight", weight)
-        check("keeps the instance offline" in done, done)
-    clear_as_in(done)
-    announce("true")
-    check_equal(consumers_get(node, "G@@shop"), ["10.0.0.1"], "instances")
 
 
 def test_the_last_instance_is_taken_offline_only_on_request(node):

@@ -220,6 +220,8 @@ def test_an_override_says_first_when_it_ends(node):
     check(done[0].startswith("This override expires in 60 s, at "), done[0])
     check_equal(done[1], "shop: 1 available (before: 2)", "summary")
     done = run(node, "weight", "shop", "10.0.0.1", "2")
+    check("expire" not in done, done)
+    done = run(node, "offline", "shop", "10.0.0.1")
     check("Now it doesn't expire" in done, done)
 
 
