@@ -171,7 +171,7 @@ def test_a_removed_user_takes_their_permissions_along(node):
 
     add("bob")
     run(node, "users", "allow", "bob", *everything)
-    check("public:*:* rw" in run(node, "users", "remove", "bob"), "the removed permissions are named")
+    check_equal(run(node, "users", "remove", "bob"), "user removed: bob\n", "output")
     check_equal(permissions(), [], "permissions")
 
     # Nacos' API keeps them for the next user with this role.
@@ -184,11 +184,12 @@ def test_a_removed_user_takes_their_permissions_along(node):
     run(node, "users", "allow", "bob", "public:*:naming/x", "r")
     check_equal(permissions(), [["bob", "public:*:naming/x", "r"]], "permissions of the new user")
 
-    # The first attempt has stopped after its first request.
+    # The command also removes what Nacos' API has left.
     add("eve")
     run(node, "users", "allow", "eve", *everything)
     node.request("DELETE", "/nacos/v1/auth/users", username="eve", headers=local_credential(node))
-    check("public:*:* rw" in run(node, "users", "remove", "eve"), "the second attempt removes the permissions")
+    run(node, "users", "remove", "eve")
+    check_equal(permissions(), [["bob", "public:*:naming/x", "r"]], "permissions without those of eve")
     run(node, "users", "forbid", "x" * 500, "no resource", "no action")
 
     # Another user has the same role.
