@@ -129,6 +129,8 @@ def test_online_ends_all_entries_and_clear_all_parts(site):
     check_equal(len(site.parts()), 4, "parts")
     site.command("online")
     site.await_second(0.5, "blue")
+    site.change("DELETE", part="weight")
+    site.await_second(1, "blue")
     site.command("offline")
     site.clear()
     site.await_second(1)
@@ -151,6 +153,7 @@ def test_the_number_of_reasons_is_limited(site):
     before = site.parts()
     refusal = site.command("offline", "--reason", "one more", status=1)
     check(str(REASONS_MAX) in refusal.errors(), refusal)
+    site.change(status=400, enabled="false", reason="one more")
     check_equal(site.parts(), before, "the parts")
     site.command("offline", "--reason", 0, "--for", "1h")
 
