@@ -202,6 +202,7 @@ private:
   void note_participation(steady_time now);
   /// Whether the disk fails, and this node can serve what it has meanwhile.
   bool does_without_disk(steady_time now) const;
+  void note_doubt(steady_time now, bool has_joined);
   void note_facts(steady_time now);
   /// Publishes the `store_standing` that follows from the facts.
   void note_standing();
@@ -318,6 +319,8 @@ private:
   steady_time leader_heard{};
   /// The commit index of the group when this node joined it, and whether queries include it.
   std::uint64_t joined_at = 0;
+  /// What the group had committed when this node last found a leader. 0 while it has none.
+  std::uint64_t missed_up_to = 0;
   bool caught_up = false;
   struct {
     /// A state that another node had at that time, and this one lacks.

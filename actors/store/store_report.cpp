@@ -68,17 +68,32 @@ std::string store_state::address_of(raft::member_id x) const {
   return x == identity.self ? context->cluster->self : members->address_of(x);
 }
 
-void store_state::note_participation(steady_time now) {
-  bool follows = leader() != raft::nobody && has_caught_up_at(seen_index());
-  caught_up = caught_up || follows;
-  // The others may have gone on without it, and their clients may come here.
+/// The others may have gone on without this node, and their clients may come here.
+/// @param has_joined whether it has just caught up for the first time
+void store_state::note_doubt(steady_time now, bool has_joined) {
+  bool has_leader = leader() != raft::nobody;
   bool may_have_missed =
-    facts.is_leaderless || (members && context->cluster->pauses.is_catching_up(now));
-  bool is_sure = (follows && !may_have_missed) || !holds(store_rule::doubt_without_leader);
-  if (members && is_sure && !context->store.is_current.exchange(true))
-    self->send(context->configs.listeners.get(), became_current{});
-  else if (!is_sure && may_have_missed)
+    (!has_leader && facts.is_leaderless) || context->cluster->pauses.is_catching_up(now);
+  // The leader knows the commit index only once an entry of its own term is committed.
+  if (may_have_missed || !has_leader)
+    missed_up_to = 0;
+  else if (auto& log = core->entries();
+           missed_up_to == 0 && log.knows(state_at) && log.term_at(state_at) == core->term())
+    missed_up_to = core->group_commit();
+  bool has_all = has_joined || (caught_up && missed_up_to != 0 && seen_index() >= missed_up_to);
+  if ((has_all && !may_have_missed) || !holds(store_rule::doubt_without_leader)) {
+    if (!context->store.is_current.exchange(true))
+      self->send(context->configs.listeners.get(), became_current{});
+  } else if (may_have_missed) {
     context->store.is_current = false;
+  }
+}
+
+void store_state::note_participation(steady_time now) {
+  bool had_caught_up = std::exchange(
+    caught_up, caught_up || (leader() != raft::nobody && has_caught_up_at(seen_index())));
+  if (members)
+    note_doubt(now, caught_up && !had_caught_up);
   if (!members) {
     context->store.standing = store_standing::current;
     return;

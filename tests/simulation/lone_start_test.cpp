@@ -113,9 +113,10 @@ TEST_CASE("a node that starts alone serves what it has, but calls nothing missin
   CHECK(body_of(cluster.query(1)) == "new");
   CHECK(body_of(cluster.query(2)) == "new");
   CHECK(cluster.query(3).status == 404);
-  cluster.crash(1); // a later outage changes nothing
+  cluster.crash(1); // it can't know whether the others go on
   cluster.run(30s);
-  CHECK(cluster.query(3).status == 404);
+  CHECK(cluster.query(3).status == 503);
+  CHECK(body_of(cluster.query(2)) == "new");
 }
 
 TEST_CASE("a node that starts alone notifies listeners only when it has caught up with a leader") {
