@@ -30,8 +30,12 @@ const draft =
 
 test("review: it is switched on with exemptions", async page => {
   await open(page, "namespaces", "table");
-  const read = async () =>
-    (await ask("nacre/admin/review")).namespaces.find(x => x.namespaceId === staging.id);
+  const read = async () => {
+    const { namespaces } = await ask("nacre/admin/review");
+    const found = namespaces.find(x => x.namespaceId === staging.id);
+    delete found?.version;
+    return found;
+  };
   const row = page.getByRole("row", { name: staging.name });
   const fields = { "Exempt users": `${users.editor}, ${users.reader}`, "Exempt groups": "mapping" };
   await changes(page, read, () => change(page, "Review settings…", "Require review", fields, row), {
