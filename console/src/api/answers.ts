@@ -45,6 +45,9 @@ export interface NamespaceRow {
   description: string;
   services: number;
   configurations: number;
+  /** The open ones. */
+  drafts: number;
+  version: string;
 }
 
 /** `nacre/admin/namespaces` */

@@ -175,19 +175,10 @@ function restart(): void {
   });
 }
 
-const refreshWatchers = new Set<() => void>();
-
-/** For data that isn't live: calls `f` after each change, even a failed one. Returns the end of this. */
-export function onRefresh(f: () => void): () => void {
-  refreshWatchers.add(f);
-  return () => refreshWatchers.delete(f);
-}
-
 /** Reads all visible parts again, also on a paused page. */
 export function refresh(): void {
   wantsAll = true;
   restart();
-  if (!isHeld) for (const f of refreshWatchers) f();
 }
 
 document.addEventListener("visibilitychange", restart);

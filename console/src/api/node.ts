@@ -25,8 +25,6 @@ const resourceConflict = 20005;
 const phrases = {
   noLogin: /user not found/,
   noPermission: /authorization failed/,
-  casFailed: /^Cas publish fail/,
-  otherMd5: /has another md5/,
   exists: /has existed/,
   otherOrigin: /^web pages from/,
   draft: /\bdraft\b/,
@@ -48,7 +46,7 @@ export class Refusal extends Error {
   }
   /** The request was based on a version that no longer exists. */
   get isConflict(): boolean {
-    return this.code === resourceConflict || this.has("casFailed") || this.has("otherMd5");
+    return this.code === resourceConflict && !this.has("exists");
   }
   get needsLogin(): boolean {
     // These reasons concern users who have logged in.
@@ -113,7 +111,6 @@ export function followOtherTabs(): void {
 interface Content {
   /** A text is JSON. */
   body?: URLSearchParams | FormData | string;
-  headers?: Record<string, string>;
   signal?: AbortSignal | undefined;
   timeoutMs?: number;
 }
@@ -133,7 +130,7 @@ const unconfirmedText = () =>
 async function exchange(
   method: string,
   path: string,
-  { body, headers, signal, timeoutMs = usualTimeoutMs }: Content,
+  { body, signal, timeoutMs = usualTimeoutMs }: Content,
 ): Promise<Response> {
   const stop = new AbortController();
   const abort = () => stop.abort();
@@ -146,7 +143,6 @@ async function exchange(
         // With a token, the node would not check the password.
         ...(token && path !== loginPath && { Authorization: `Bearer ${token}` }),
         ...(typeof body === "string" && { "Content-Type": "application/json" }),
-        ...headers,
       },
       ...(body !== undefined && { body }),
       signal: stop.signal,
@@ -216,19 +212,20 @@ export async function getValue<T>(path: string, fields?: Fields): Promise<T> {
   return valueOf<T>(await get(path, fields));
 }
 
-/** Sends a change as a form, and returns the value of the answer. */
-export async function change<T = unknown>(
-  method: "POST" | "PUT" | "DELETE",
+export type Method = "POST" | "PUT" | "DELETE";
+
+/** Sends a change as a form. Nacos reads the parameters of DELETE only from the address. */
+export const sendChange = (method: Method, path: string, fields: Fields): Promise<Response> =>
+  method === "DELETE"
+    ? send(method, pathOf(path, fields))
+    : send(method, path, { body: new URLSearchParams(pathOf("", fields).slice(1)) });
+
+/** Sends a change that replaces nothing unseen, and returns the value of the answer. */
+export const change = async <T = unknown>(
+  method: Method,
   path: string,
   fields: Fields,
-  headers: Record<string, string> = {},
-): Promise<T> {
-  // Nacos reads the parameters of DELETE only from the address.
-  const response = await (method === "DELETE"
-    ? send(method, pathOf(path, fields), { headers })
-    : send(method, path, { body: new URLSearchParams(pathOf("", fields).slice(1)), headers }));
-  return valueOf<T>(await response.json());
-}
+): Promise<T> => valueOf<T>(await (await sendChange(method, path, fields)).json());
 
 /** Returns the token that `setToken` needs. */
 export const logIn = async (username: string, password: string): Promise<string> =>

@@ -5,6 +5,7 @@ import { refresh } from "../api/live";
 import { Conflict } from "../api/unchanged";
 import { t } from "../words/language";
 import { Button, classes, LinkButton, State } from "./basics";
+import { Differences, type Facts, type Rebase } from "./rebase";
 
 let showDialog: (x: VNode | undefined) => void = () => undefined;
 
@@ -41,6 +42,8 @@ export function Ask({
   isWide,
   isReady = true,
   act,
+  rebase,
+  taken,
   children,
 }: {
   title: string;
@@ -50,6 +53,10 @@ export function Ask({
   /** False while something is missing. */
   isReady?: boolean;
   act: () => Promise<unknown>;
+  /** From `useBase`. Without it, a conflict is final. */
+  rebase?: Rebase | undefined;
+  /** The text for a conflict if the dialog creates something. */
+  taken?: string | undefined;
   children: ComponentChildren;
 }) {
   const box = useRef<HTMLDialogElement>(null);
@@ -57,6 +64,7 @@ export function Ask({
   const [complaint, complain] = useState("");
   /** The dialog shows an old version, so another try would fail too. */
   const [isOutdated, setOutdated] = useState(false);
+  const [changed, setChanged] = useState<[Facts, Facts]>();
   const canSend = isReady && !isSent && !isOutdated;
   const isDone = useRef(false);
   useEffect(() => {
@@ -78,17 +86,25 @@ export function Ask({
     if (isReady && !box.current!.querySelector(fields))
       box.current!.querySelector<HTMLElement>("footer .main")?.focus();
   }, [isReady]);
+  useEffect(() => {
+    if (changed) box.current!.scrollTop = box.current!.scrollHeight;
+  }, [changed]);
   const send = async () => {
     setSent(true);
     complain("");
+    setChanged(undefined);
     const own = opened;
     try {
       await act();
       isDone.current = true;
       if (own === opened) closeDialog();
     } catch (failed) {
-      complain(failed instanceof Error ? failed.message : String(failed));
-      setOutdated(failed instanceof Conflict);
+      const text = failed instanceof Error ? failed.message : String(failed);
+      const isConflict = failed instanceof Conflict;
+      const facts = isConflict && !taken ? await rebase?.().catch(() => undefined) : undefined;
+      complain((isConflict && taken) || text);
+      setChanged(facts);
+      setOutdated(isConflict && !taken && !facts);
       setSent(false);
     }
     refresh();
@@ -114,8 +130,10 @@ export function Ask({
         <p role="alert" hidden={!complaint}>
           <State kind="fails">
             {complaint} {isOutdated && t("Close this dialog to see the new version.")}
+            {changed && t("Check what has changed before you confirm again.")}
           </State>
         </p>
+        {changed && <Differences of={changed} />}
         <footer>
           <Button onClick={closeDialog} disabled={isSent}>
             {t("Cancel")}

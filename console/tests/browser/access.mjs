@@ -26,17 +26,23 @@ test("a namespace is created, changed and removed", async page => {
   await changes(page, namespace("test"), remove, undefined);
 });
 
-test("undoing the deletion of a namespace restores its latest name", async page => {
-  const send = (method, fields) => ask("v3/console/core/namespace", fields, { method, node: 0 });
-  await send("POST", { customNamespaceId: "renamed", namespaceName: "before" });
-  await open(page, "namespaces", "table");
-  await button(row(page, /^before /), "Delete…").click();
-  await send("PUT", { namespaceId: "renamed", namespaceName: "after", namespaceDesc: "new" });
-  await becomes(namespace("renamed"), ["after", "new"]);
-  const remove = () => button(page.getByRole("dialog"), "Delete").click();
-  await changes(page, namespace("renamed"), remove, undefined);
-  await send("DELETE", { namespaceId: "renamed" });
-});
+test(
+  "a renamed namespace is only deleted after a second look, and Undo restores its name",
+  async page => {
+    const send = (method, fields) => ask("v3/console/core/namespace", fields, { method, node: 0 });
+    await send("POST", { customNamespaceId: "renamed", namespaceName: "before" });
+    await open(page, "namespaces", "table");
+    await button(row(page, /^before /), "Delete…").click();
+    await send("PUT", { namespaceId: "renamed", namespaceName: "after", namespaceDesc: "new" });
+    await becomes(namespace("renamed"), ["after", "new"]);
+    const remove = () => button(page.getByRole("dialog"), "Delete").click();
+    await remove();
+    await page.getByRole("dialog").getByText("before → after").waitFor();
+    await changes(page, namespace("renamed"), remove, undefined);
+    await send("DELETE", { namespaceId: "renamed" });
+  },
+  { expects: /status 409/ },
+);
 
 /** What a user may do, as another node knows it. */
 const permissions = user => async () => {
@@ -103,13 +109,13 @@ test("a role is added, changed and removed", async page => {
     await dialog.getByLabel("Resource").selectOption("all services");
     await button(dialog, "Add permission").click();
     await button(dialog, "Save").click();
+    await role.getByText("read all services in public").waitFor();
   };
   const before = [`${production.id}:*:* r`];
   const after = [`${production.id}:*:* r`, "public:*:naming/* r"];
   await changes(page, permissions(users.reader), allow, after);
   await role.getByText("none").waitFor();
   await allow();
-  await role.getByText("read all services in public").waitFor();
   const remove = () => change(page, "Delete…", "Delete", {}, role);
   await changes(page, permissions(users.reader), remove, before);
   await remove();

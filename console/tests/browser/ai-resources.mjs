@@ -12,80 +12,84 @@ const showsText = (page, text) => page.locator("main pre").filter({ hasText: tex
 
 const promptPath = "v3/admin/ai/prompt";
 const servedPrompt = async key => (await ask("v3/client/ai/prompt", key))?.data;
-/** The console makes sure that a new name is unused. */
-const isUnused = /status 404: GET .*governance/;
+const conflict = { expects: /status 409/ };
+
+test("prompts: one is created, gets a second version, and goes back", async page => {
+  const key = { promptKey: "greeting", namespaceId: "public" };
+  const read = async () => {
+    const x = await servedPrompt(key);
+    return x && [x.version, x.template, x.variables?.[0].name];
+  };
+  await open(page, "ai?ns=public", "table");
+  await change(page, "Create prompt…", "Publish", {
+    Name: "greeting",
+    Template: "Hello {{who}}",
+    Variables: '[{"name": "who", "maximum": 9223372036854775807}]',
+  });
+  await becomes(read, ["1.0.0", "Hello {{who}}", "who"]);
+  await link(page, "greeting").click();
+  await showsText(page, "Hello {{who}}");
+
+  const publish = async () => {
+    await button(page, "Publish version…").click();
+    const dialog = page.getByRole("dialog");
+    assert.match(await dialog.getByLabel("Variables").inputValue(), /9223372036854775807/);
+    await dialog.getByLabel("Template").fill(markup);
+    await keepPicture(page, "prompt-dialog");
+    await button(dialog, "Publish").click();
+    await showsText(page, markup);
+  };
+  await changes(page, read, publish, ["1.0.1", markup, "who"]);
+  await showsText(page, "Hello {{who}}");
+  await ask(promptPath, key, { method: "DELETE" });
+  await page.getByText("greeting doesn't exist in this namespace.").waitFor();
+});
 
 test(
-  "prompts: one is created, gets a second version, and goes back",
+  "prompts: a dialog refuses mistakes, and versions that the user has not seen",
   async page => {
-    const key = { promptKey: "greeting", namespaceId: "public" };
-    const read = async () => {
-      const x = await servedPrompt(key);
-      return x && [x.version, x.template, x.variables?.[0].name];
-    };
-    await open(page, "ai?ns=public", "table");
-    await change(page, "Create prompt…", "Publish", {
-      Name: "greeting",
-      Template: "Hello {{who}}",
-      Variables: '[{"name": "who", "maximum": 9223372036854775807}]',
-    });
-    await becomes(read, ["1.0.0", "Hello {{who}}", "who"]);
-    await link(page, "greeting").click();
-    await showsText(page, "Hello {{who}}");
+    const key = { promptKey: "contested", namespaceId: "public" };
+    const publish = version =>
+      ask(promptPath, { ...key, version, template: version }, { method: "POST" });
+    await publish("1.9.0");
+    await publish("1.10.0");
+    await open(page, "ai?ns=public", "text=contested");
+    await button(page, "Create prompt…").click();
+    const dialog = page.getByRole("dialog");
+    await dialog.getByLabel("Name").fill("contested");
+    await dialog.getByLabel("Template").fill("mine");
+    await button(dialog, "Publish").click();
+    await dialog.getByText("A prompt with this name already exists.").waitFor();
+    await button(dialog, "Cancel").click();
 
-    const publish = async () => {
-      await button(page, "Publish version…").click();
-      const dialog = page.getByRole("dialog");
-      assert.match(await dialog.getByLabel("Variables").inputValue(), /9223372036854775807/);
-      await dialog.getByLabel("Template").fill(markup);
-      await keepPicture(page, "prompt-dialog");
-      await button(dialog, "Publish").click();
-      await showsText(page, markup);
-    };
-    await changes(page, read, publish, ["1.0.1", markup, "who"]);
-    await showsText(page, "Hello {{who}}");
+    await open(page, "ai/contested?ns=public&kind=prompt", "pre >> text=1.10.0");
+    await button(page, "Publish version…").click();
+    assert.equal(await dialog.getByLabel("Version").inputValue(), "1.10.1");
+    for (const [label, wrong, hint, right] of [
+      ["Version", "1.9.0", "This version already exists.", "2.0.0"],
+      ["Version", "two", "Enter a version such as 1.0.0.", "2.0.0"],
+      ["Variables", "[1]", "Enter a JSON array of objects.", ""],
+    ]) {
+      const field = dialog.getByLabel(new RegExp(`^${label}`));
+      await field.fill(wrong);
+      await dialog.getByText(hint).waitFor();
+      assert.ok(await button(dialog, "Publish").isDisabled());
+      await field.fill(right);
+    }
+    await dialog.getByLabel("Template").fill("mine");
+    await publish("1.11.0");
+    await page.getByText("Clients get version 1.11.0 by default.").waitFor();
+    await button(dialog, "Publish").click();
+    await dialog.getByText("Someone else has changed contested").waitFor();
+    await dialog.getByText("1.10.0 → 1.11.0").first().waitFor();
+    assert.equal((await servedPrompt(key)).version, "1.11.0");
+    assert.equal(await dialog.getByLabel("Template").inputValue(), "mine");
+    await button(dialog, "Publish").click();
+    await becomes(async () => (await servedPrompt(key)).version, "2.0.0");
     await ask(promptPath, key, { method: "DELETE" });
-    await page.getByText("greeting doesn't exist in this namespace.").waitFor();
   },
-  { expects: isUnused },
+  conflict,
 );
-
-test("prompts: a dialog refuses mistakes, and versions that the user has not seen", async page => {
-  const key = { promptKey: "contested", namespaceId: "public" };
-  const publish = version =>
-    ask(promptPath, { ...key, version, template: version }, { method: "POST" });
-  await publish("1.9.0");
-  await publish("1.10.0");
-  await open(page, "ai?ns=public", "text=contested");
-  await button(page, "Create prompt…").click();
-  const dialog = page.getByRole("dialog");
-  await dialog.getByLabel("Name").fill("contested");
-  await dialog.getByLabel("Template").fill("mine");
-  await button(dialog, "Publish").click();
-  await dialog.getByText("A prompt with this name already exists.").waitFor();
-  await button(dialog, "Cancel").click();
-
-  await open(page, "ai/contested?ns=public&kind=prompt", "pre >> text=1.10.0");
-  await button(page, "Publish version…").click();
-  assert.equal(await dialog.getByLabel("Version").inputValue(), "1.10.1");
-  for (const [label, wrong, hint, right] of [
-    ["Version", "1.9.0", "This version already exists.", "2.0.0"],
-    ["Version", "two", "Enter a version such as 1.0.0.", "2.0.0"],
-    ["Variables", "[1]", "Enter a JSON array of objects.", ""],
-  ]) {
-    const field = dialog.getByLabel(new RegExp(`^${label}`));
-    await field.fill(wrong);
-    await dialog.getByText(hint).waitFor();
-    assert.ok(await button(dialog, "Publish").isDisabled());
-    await field.fill(right);
-  }
-  await publish("1.11.0");
-  await page.getByText("Clients get version 1.11.0 by default.").waitFor();
-  await button(dialog, "Publish").click();
-  await dialog.getByText("Someone else has changed contested").waitFor();
-  assert.equal((await servedPrompt(key)).version, "1.11.0");
-  await ask(promptPath, key, { method: "DELETE" });
-});
 
 test("prompts: a long list has pages and a filter", async page => {
   const names = Array.from({ length: 51 }, (_, i) => `many-${100 + i}`);
@@ -125,22 +129,28 @@ for (const [kind, name, path, key] of [
     assert.equal(await button(rowOf(page, "latest"), "Remove…").count(), 0);
   });
 
-test("skills: a label that somebody else has moved stays", async page => {
-  const labels = more => JSON.stringify({ [strange]: "1.1.0", ...more });
-  const key = { skillName: skill, namespaceId };
-  const set = x =>
-    ask("v3/admin/ai/skills/labels", { ...key, labels: labels(x) }, { method: "PUT" });
-  await open(page, placeOf("skill", skill, "&tab=labels"), "table");
-  await button(rowOf(page, "stable"), "Move…").click();
-  const dialog = page.getByRole("dialog");
-  assert.deepEqual(await dialog.locator("option").allTextContents(), ["1.1.0", "1.0.0"]);
-  await keepPicture(page, "label-dialog");
-  await set({});
-  await page.locator("main tbody").getByText("stable").waitFor({ state: "detached" });
-  await button(dialog, "Move").click();
-  await dialog.getByText(`Someone else has changed ${skill}`).waitFor();
-  await set({ stable: "1.0.0" });
-});
+test(
+  "skills: a label that somebody else has moved stays",
+  async page => {
+    const labels = more => JSON.stringify({ [strange]: "1.1.0", ...more });
+    const key = { skillName: skill, namespaceId };
+    const set = x =>
+      ask("v3/admin/ai/skills/labels", { ...key, labels: labels(x) }, { method: "PUT" });
+    await open(page, placeOf("skill", skill, "&tab=labels"), "table");
+    await button(rowOf(page, "stable"), "Move…").click();
+    const dialog = page.getByRole("dialog");
+    assert.deepEqual(await dialog.locator("option").allTextContents(), ["1.1.0", "1.0.0"]);
+    await keepPicture(page, "label-dialog");
+    await set({});
+    await page.locator("main tbody").getByText("stable").waitFor({ state: "detached" });
+    await button(dialog, "Move").click();
+    await dialog.getByText(`Someone else has changed ${skill}`).waitFor();
+    await dialog.getByText("1.0.0 → none").waitFor();
+    assert.equal((await ask("v3/admin/ai/skills", key)).data.labels.stable, undefined);
+    await set({ stable: "1.0.0" });
+  },
+  conflict,
+);
 
 test("skills: files are shown as text, also HTML and scripts", async page => {
   await open(page, `ai?ns=${namespaceId}`, "table");

@@ -85,7 +85,7 @@ test("doubt: applications on one machine are separate subscribers", async page =
 test("doubt: the login page of a proxy confirms no publish", async page => {
   await edit(page, "doubt.txt", "old");
   await append(page, " and new");
-  await page.route(/cs\/config/, route =>
+  await page.route(/configs\/publish/, route =>
     route.request().method() === "POST"
       ? route.fulfill({ contentType: "text/html", body: "<title>Sign in</title>" })
       : route.fallback(),
@@ -171,7 +171,7 @@ test(
   async page => {
     await send("POST", "user", { username: "late", password });
     await open(page, "users", "table");
-    await page.route(/auth\/permission$/, async route => {
+    await page.route(/admin\/roles$/, async route => {
       await route.fetch();
       await route.fulfill({ status: 504 });
     });

@@ -118,19 +118,6 @@ test("offline and online take two clicks each, have no end, and keep the weight"
   await becomes(() => overrideOf(second), null);
 });
 
-test("an override that somebody else has just set is not replaced", async page => {
-  await open(page, `services/${orders.name}?ns=public`, "table");
-  await button(rowOf(page, first), "Weight…").click();
-  const target = { service: orders.name, instance: first.address };
-  await ask("nacre/admin/overrides", { ...target, weight: 7 }, { method: "PUT", node: 0 });
-  await page.getByRole("dialog").getByRole("spinbutton").fill("2");
-  await button(page.getByRole("dialog"), "Set weight").click();
-  await page.getByText("Someone else has changed").waitFor();
-  await becomes(() => seen(orders, first), ["available", 7, ""]);
-  await ask("nacre/admin/overrides", target, { method: "DELETE", node: 0 });
-  await becomes(() => overrideOf(first), null);
-});
-
 test("instances are filtered by metadata, and Dubbo's weight has a warning", async page => {
   const target = { service: orders.name, instance: third.address };
   await ask("nacre/admin/overrides", { ...target, metadata: '{"lane":"blue"}' }, { method: "PUT" });
@@ -159,18 +146,19 @@ const override = ({ address }, wish) =>
   );
 
 test("what another operator has taken offline survives an Undo and a short weight", async page => {
+  const parts = async () => (await overrideOf(first)).parts.map(x => [x.part, x.reason, !!x.until]);
+  const offline = ["offline", "disk broken", false];
   await open(page, `services/${orders.name}?ns=public`, "table");
   const row = rowOf(page, first);
   await change(page, "Weight…", "Set weight", { Weight: "2" }, row);
   await override(first, { enabled: false, reason: "disk broken" });
+  await row.getByText("disk broken").waitFor();
   await button(page, "Undo").click();
-  await page.getByText("Someone else has changed").waitFor();
-  await button(row, "Online…").waitFor();
+  await becomes(parts, [offline]);
+  await row.getByText("weight 2").waitFor({ state: "detached" });
   await page.getByLabel("Select all").check();
   await change(page, "Set weight…", "Set weight", { Weight: "5", "15 min": true });
-  await becomes(async () => (await overrideOf(first)).weight, 5);
-  const { enabled, reason, until } = await overrideOf(first);
-  assert.deepEqual([enabled, reason, until], [false, "disk broken", null]);
+  await becomes(async () => (await parts()).sort(), [offline, ["weight", "", true]]);
   await button(page, "Undo").click();
   await becomes(async () => (await overrideOf(changed)).weight, 0.5);
   await override(first);

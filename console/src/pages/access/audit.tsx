@@ -40,8 +40,8 @@ export interface AuditAnswer {
   continueTo: number | null;
 }
 
-/** Kinds of calls by a part of their path, the more special first. */
-const subjects = (): [RegExp, string, string, string][] => [
+/** Kinds of calls by a part of their path, the more special first: POST, and PUT and DELETE if they differ. */
+const subjects = (): [RegExp, string, string?, string?][] => [
   [
     /config\/(gray|beta)/,
     t("Publish gray release"),
@@ -49,35 +49,24 @@ const subjects = (): [RegExp, string, string, string][] => [
     t("Stop gray release"),
   ],
   [/\/ai\/mcp/, t("Create MCP server"), t("Update MCP server"), t("Delete MCP server")],
+  [/\/ai\/.*\/label$/, t("Move label"), t("Move label"), t("Remove label")],
+  [/config\/clone/, t("Clone configurations")],
+  [/config\/import/, t("Import configurations")],
   [
-    /config\/clone/,
-    t("Clone configurations"),
-    t("Clone configurations"),
-    t("Clone configurations"),
-  ],
-  [
-    /config\/import/,
-    t("Import configurations"),
-    t("Import configurations"),
-    t("Import configurations"),
-  ],
-  [
-    /\/cs\/config|ConfigPublish|ConfigRemove/,
+    /\/cs\/config|ConfigPublish|ConfigRemove|admin\/configs(\/publish)?$/,
     t("Publish configuration"),
     t("Publish configuration"),
     t("Delete configuration"),
   ],
-  [/configs\/check/, t("Check syntax"), t("Check syntax"), t("Check syntax")],
-  [/rollouts\/widen/, t("Widen rollout"), t("Widen rollout"), t("Widen rollout")],
-  [/rollouts\/finish/, t("Finish rollout"), t("Finish rollout"), t("Finish rollout")],
-  [/rollouts\/stop/, t("Stop rollout"), t("Stop rollout"), t("Stop rollout")],
-  [/\/rollouts/, t("Start rollout"), t("Start rollout"), t("Start rollout")],
-  [
-    /admin\/configs\//,
-    t("Roll back configuration"),
-    t("Roll back configuration"),
-    t("Roll back configuration"),
-  ],
+  [/configs\/check/, t("Check syntax")],
+  [/configs\/promote/, t("Publish gray release to all")],
+  [/configs\/undo/, t("Undo configuration change")],
+  [/rollouts\/widen/, t("Widen rollout")],
+  [/rollouts\/finish/, t("Finish rollout")],
+  [/rollouts\/stop/, t("Stop rollout")],
+  [/\/rollouts/, t("Start rollout")],
+  [/admin\/configs\//, t("Roll back configuration")],
+  [/overrides\/undo/, t("Undo instance change")],
   [/overrides/, t("Update instance"), t("Update instance"), t("Clear override")],
   [
     /\/ns\/instance|InstanceRequest/,
@@ -86,32 +75,34 @@ const subjects = (): [RegExp, string, string, string][] => [
     t("Deregister instance"),
   ],
   [/\/ns\/(service|cluster|health)/, t("Create service"), t("Update service"), t("Delete service")],
-  [/drafts\/approve/, t("Approve draft"), t("Approve draft"), t("Approve draft")],
-  [/drafts\/reject/, t("Reject draft"), t("Reject draft"), t("Reject draft")],
-  [/drafts\/withdraw/, t("Withdraw draft"), t("Withdraw draft"), t("Withdraw draft")],
-  [/\/drafts/, t("Submit draft"), t("Submit draft"), t("Submit draft")],
-  [/ draft$/, t("Publish draft"), t("Publish draft"), t("Publish draft")],
+  [/drafts\/approve/, t("Approve draft")],
+  [/drafts\/reject/, t("Reject draft")],
+  [/drafts\/withdraw/, t("Withdraw draft")],
+  [/\/drafts/, t("Submit draft")],
+  [/ draft$/, t("Publish draft")],
   [/\/review/, t("Require review"), t("Require review"), t("Disable review")],
   [/namespace/, t("Create namespace"), t("Update namespace"), t("Delete namespace")],
   [/permission/, t("Grant permission"), t("Grant permission"), t("Revoke permission")],
+  [/admin\/roles/, t("Update role")],
   [/\/role/, t("Assign role"), t("Assign role"), t("Unassign role")],
-  [/login/, t("Log in"), t("Log in"), t("Log in")],
-  [/\/auth/, t("Create user"), t("Change password"), t("Delete user")],
-  [/\/actors\//, t("Restart actor"), t("Restart actor"), t("Restart actor")],
+  [/login/, t("Log in")],
+  [/\/auth|admin\/users/, t("Create user"), t("Change password"), t("Delete user")],
+  [/\/actors\//, t("Restart actor")],
   [/drain/, t("Drain node"), t("Drain node"), t("Undrain node")],
-  [/connections|loader/, t("Rebalance clients"), t("Rebalance clients"), t("Rebalance clients")],
-  [/store\/copy/, t("Back up store"), t("Back up store"), t("Back up store")],
+  [/connections|loader/, t("Rebalance clients")],
+  [/store\/copy/, t("Back up store")],
 ];
 
 /** What a request wanted, whether it got it or not. */
-export function actionInWords(action: string): string {
-  const found = subjects().find(([path]) => path.test(action));
+export function actionInWords({
+  action,
+  parameters: x = {},
+}: Pick<AuditEntry, "action" | "parameters">): string {
+  const isGray = /admin\/configs(\/publish)?$/.test(action) && (x.grayName || x.betaIps || x.tag);
+  const found = subjects().find(([path]) => path.test(isGray ? "config/gray" : action));
   if (!found || action.startsWith("GET")) return action;
-  return action.startsWith("DELETE") || action.includes("Remove")
-    ? found[3]
-    : action.startsWith("PUT") || action.startsWith("PATCH")
-      ? found[2]
-      : found[1];
+  const [, post, put = post, remove = post] = found;
+  return /^DELETE|Remove/.test(action) ? remove : /^(PUT|PATCH)/.test(action) ? put : post;
 }
 
 /** The thing that a request was about, with a link if it has a page. */
@@ -180,14 +171,14 @@ export const AuditTable = ({ entries, isOfOne }: { entries: AuditEntry[]; isOfOn
         phone: "whole",
         cell: x => (
           <>
-            {actionInWords(x.action)} <About entry={x} />{" "}
+            {actionInWords(x)} <About entry={x} />{" "}
             {x.parameters?.force === "true" && <Tag>{t("forced")}</Tag>}
             {x.action.endsWith(" draft") && (
               <div class="soft">
                 {phrase("by {0}, approved by {1}", x.parameters?.author, x.parameters?.approvedBy)}
               </div>
             )}
-            {actionInWords(x.action) !== x.action && (
+            {actionInWords(x) !== x.action && (
               <div class="faint small wide-only">
                 <code>{x.action}</code>
               </div>
@@ -237,7 +228,7 @@ const isRead = (x: AuditEntry): boolean => x.action.startsWith("GET") && x.resul
 
 const fits = (x: AuditEntry, only: Only, text: string): boolean =>
   (only === "all" || (only === "refused" ? x.result !== "ok" : !isRead(x))) &&
-  `${JSON.stringify(x)} ${actionInWords(x.action)}`.toLowerCase().includes(text);
+  `${JSON.stringify(x)} ${actionInWords(x)}`.toLowerCase().includes(text);
 
 export const AuditPage: Page = () => {
   const [only, setOnly] = useState<Only>("changes");

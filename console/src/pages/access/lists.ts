@@ -1,141 +1,82 @@
 /** Users, roles and permissions, and the changes of them. */
-import { useEffect, useReducer, useState } from "preact/hooks";
-import { onRefresh, type Known } from "../../api/live";
-import { change, getValue, Refusal, type Fields } from "../../api/node";
+import { get } from "../../api/node";
+import { changeSeen, type Seen } from "../../api/unchanged";
+import { useBase, without } from "../../parts/rebase";
 import { t } from "../../words/language";
+import { inWords } from "./in-words";
 
-interface PageOf<Row> {
-  totalCount: number;
-  pageItems: Row[];
-}
-
-interface RoleRow {
-  role: string;
-  username: string;
-}
+export const usersPath = "nacre/admin/users";
 
 export interface Permission {
   resource: string;
   action: string;
 }
 
-interface PermissionRow extends Permission {
-  role: string;
+export interface Role {
+  name: string;
+  users: string[];
+  permissions: Permission[];
+  /** Undefined if it doesn't exist. */
+  version?: string;
 }
 
+/** `nacre/admin/users` */
 export interface Access {
   users: { name: string; roles: string[] }[];
-  /** By the name of the role. */
-  permissions: Map<string, Permission[]>;
+  roles: Role[];
 }
 
 export const adminRole = "ROLE_ADMIN";
 
-/** The node returns at most this many rows. */
-const pageSize = 10_000;
-
-async function readAll<Row>(path: string, filter: Fields = {}): Promise<Row[]> {
-  const rows: Row[] = [];
-  for (let pageNo = 1; ; ++pageNo) {
-    const page = await getValue<PageOf<Row>>(path, {
-      ...filter,
-      pageNo,
-      pageSize,
-      search: "accurate",
-    });
-    rows.push(...page.pageItems);
-    if (rows.length >= page.totalCount || page.pageItems.length === 0) return rows;
-  }
-}
-
-async function readAccess(): Promise<Access> {
-  const [users, roles, permissions] = await Promise.all([
-    readAll<{ username: string }>("v3/auth/user/list"),
-    readAll<RoleRow>("v3/auth/role/list"),
-    readAll<PermissionRow>("v3/auth/permission/list"),
-  ]);
-  const byRole = new Map<string, Permission[]>();
-  for (const { role, resource, action } of permissions)
-    byRole.set(role, [...(byRole.get(role) ?? []), { resource, action }]);
-  return {
-    users: users.map(({ username: name }) => ({
-      name,
-      roles: roles.filter(x => x.username === name).map(x => x.role),
-    })),
-    permissions: byRole,
-  };
-}
-
-export function useAccess(): Known<Access> {
-  const [known, set] = useState<Known<Access>>({});
-  const [count, again] = useReducer((x: number) => x + 1, 0);
-  useEffect(() => onRefresh(() => again(0)), []);
-  useEffect(() => {
-    let show = set;
-    readAccess().then(
-      answer => show({ answer }),
-      (failed: unknown) =>
-        show({ refusal: failed instanceof Refusal ? failed : new Refusal(0, String(failed)) }),
-    );
-    return () => {
-      show = () => undefined; // a later read has replaced this one
-    };
-  }, [count]);
-  return known;
-}
+export const roleOf = (access: Access, name: string): Role =>
+  access.roles.find(x => x.name === name) ?? { name, users: [], permissions: [] };
 
 /** What a user may do through all roles, each once. */
 export function permissionsOf(access: Access, roles: string[]): Permission[] {
   const found = new Map<string, Permission>();
-  for (const x of roles.flatMap(role => access.permissions.get(role) ?? []))
+  for (const x of roles.flatMap(role => roleOf(access, role).permissions))
     found.set(`${x.resource} ${x.action}`, x);
   return [...found.values()];
 }
 
 export const isAdmin = (roles: string[]): boolean => roles.includes(adminRole);
 
-export const giveRole = (username: string, role: string) =>
-  change("POST", "v3/auth/role", { username, role });
-export const takeRole = (username: string, role: string) =>
-  change("DELETE", "v3/auth/role", { username, role });
-
 /** Whether others have the role with a user's name, and this user doesn't. */
-export function isRoleOfOthers(access: Access, name: string): boolean {
-  const holders = access.users.filter(x => x.roles.includes(name));
-  return holders.length > 0 && !holders.some(x => x.name === name);
-}
+export const isRoleOfOthers = ({ name, users }: Role): boolean =>
+  users.length > 0 && !users.includes(name);
 
 export const roleOfOthersText = (): string =>
   t("Other users have a role with this name. Give this user permissions through a role instead.");
 
-/** Gives a user the role with the same name. Asks the node, as the page may be out of date. */
-export async function giveOwnRole(name: string): Promise<void> {
-  const holders = await readAll<RoleRow>("v3/auth/role/list", { role: name });
-  if (holders.some(x => x.username === name)) return;
-  if (holders.length > 0) throw new Error(roleOfOthersText());
-  await giveRole(name, name);
+/** The role that a dialog changes. */
+export const useRole = (first: Role) =>
+  useBase(
+    first,
+    async () => roleOf(await get(usersPath), first.name),
+    x => [
+      [t("Users"), x.users.join(", ")],
+      [t("Permissions"), x.permissions.map(inWords).join("\n")],
+    ],
+  );
+
+export const differs = (role: Role, changed: Partial<Role>): boolean =>
+  JSON.stringify(role) !== JSON.stringify({ ...role, ...changed });
+
+function sendRole(from: Role, next: Role, seen: Seen) {
+  const json = (x: unknown[]) => (x.length > 0 ? JSON.stringify(x) : undefined);
+  const fields = {
+    role: from.name,
+    addUsers: json(without(next.users, from.users)),
+    removeUsers: json(without(from.users, next.users)),
+    grant: json(without(next.permissions, from.permissions)),
+    revoke: json(without(from.permissions, next.permissions)),
+  };
+  return changeSeen("PUT", "nacre/admin/roles", fields, seen);
 }
 
-/**
- * Removes the permissions of a role that no user has: a new user with its name would get them.
- * Call this after a change, because the node then has current data.
- */
-export async function clearUnusedRole(role: string): Promise<void> {
-  const holders = await readAll("v3/auth/role/list", { role });
-  if (holders.length === 0) await change("DELETE", "v3/auth/role", { role });
-}
-
-/** Makes `next` the permissions of a role. */
-export async function setPermissions(
-  role: string,
-  before: Permission[],
-  next: Permission[],
-): Promise<void> {
-  const has = (list: Permission[], x: Permission) =>
-    list.some(y => y.resource === x.resource && y.action === x.action);
-  // The new ones first, so that nobody loses access in between.
-  for (const x of next.filter(y => !has(before, y)))
-    await change("POST", "v3/auth/permission", { role, ...x });
-  for (const x of before.filter(y => !has(next, y)))
-    await change("DELETE", "v3/auth/permission", { role, ...x });
+/** Gives a role other users or permissions. Returns the way back. */
+export async function storeRole(from: Role, changed: Partial<Role>) {
+  const next = { ...from, ...changed };
+  const { after } = await sendRole(from, next, { name: from.name, versions: [from.version] });
+  return after && (() => sendRole(next, from, after));
 }

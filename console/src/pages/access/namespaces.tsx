@@ -3,14 +3,15 @@ import { useState } from "preact/hooks";
 import type { NamespaceRow, Namespaces } from "../../api/answers";
 import { useLive } from "../../api/live";
 import { useMe } from "../../api/me";
-import { change, get } from "../../api/node";
-import { requireUnchanged } from "../../api/unchanged";
+import { get } from "../../api/node";
+import { changeSeen, type Seen } from "../../api/unchanged";
 import type { Page } from "../../frame/frame";
 import { namespaceOf, to } from "../../frame/place";
 import { Act } from "../../parts/act";
 import { Command, CopyButton, Head, quoted, Terminal } from "../../parts/basics";
 import { Ask, openDialog, say } from "../../parts/dialog";
 import { Namespace, namespacesPath, useNamespaces } from "../../parts/namespace";
+import { useBase, useTyped } from "../../parts/rebase";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { number, phrase, plural, sentence, t } from "../../words/language";
@@ -19,23 +20,37 @@ import { ReviewButton } from "../review/setting";
 
 const path = "v3/console/core/namespace";
 
-const create = (x: Pick<NamespaceRow, "namespaceId" | "name" | "description">) =>
-  change("POST", path, {
-    customNamespaceId: x.namespaceId,
-    namespaceName: x.name,
-    namespaceDesc: x.description,
-  });
-const update = (x: Pick<NamespaceRow, "namespaceId" | "name" | "description">) =>
-  change("PUT", path, {
-    namespaceId: x.namespaceId,
-    namespaceName: x.name,
-    namespaceDesc: x.description,
-  });
-const remove = (namespaceId: string) => change("DELETE", path, { namespaceId });
+type Named = Pick<NamespaceRow, "namespaceId" | "name" | "description">;
 
-/** The table may be older than the node's data. */
-const current = async (row: NamespaceRow) =>
-  (await get<Namespaces>(namespacesPath)).namespaces.find(x => x.namespaceId === row.namespaceId);
+const textsOf = (x: Named) => ({ namespaceName: x.name, namespaceDesc: x.description });
+const create = (x: Named) =>
+  changeSeen(
+    "POST",
+    path,
+    { customNamespaceId: x.namespaceId, ...textsOf(x) },
+    { name: x.name, versions: [] },
+  );
+const update = (x: Named, seen: Seen) =>
+  changeSeen("PUT", path, { namespaceId: x.namespaceId, ...textsOf(x) }, seen);
+/** The node also refuses this if the namespace is not empty. */
+const remove = (namespaceId: string, seen: Seen) =>
+  changeSeen("DELETE", path, { namespaceId }, seen);
+
+const useNamespace = (first: NamespaceRow) =>
+  useBase(
+    first,
+    async () =>
+      (await get<Namespaces>(namespacesPath)).namespaces.find(
+        x => x.namespaceId === first.namespaceId,
+      ),
+    x => [
+      [t("Name"), x.name],
+      [t("Description"), x.description],
+      [t("Services"), number(x.services)],
+      [t("Configurations"), number(x.configurations)],
+      [t("Open drafts"), number(x.drafts)],
+    ],
+  );
 
 /** Like the ids that Nacos generates. `crypto.randomUUID` is missing over plain HTTP. */
 const newId = (): string =>
@@ -56,9 +71,10 @@ function CreateNamespace() {
       title={t("Create namespace")}
       confirm={t("Create")}
       isReady={!!name && isValid && !isTaken}
+      taken={t("A namespace with this ID already exists.")}
       act={async () => {
-        await create({ namespaceId: id, name, description });
-        say(sentence("Created {0}", name), () => remove(id));
+        const { after } = await create({ namespaceId: id, name, description });
+        say(sentence("Created {0}", name), after && (() => remove(id, after)));
       }}
     >
       <label class="wide">
@@ -95,19 +111,20 @@ function CreateNamespace() {
   );
 }
 
-function ChangeNamespace({ row }: { row: NamespaceRow }) {
-  const [name, rename] = useState(row.name);
-  const [description, describe] = useState(row.description);
+function ChangeNamespace(props: { row: NamespaceRow }) {
+  const [row, rebase] = useNamespace(props.row);
+  const [name, rename] = useTyped(row.name);
+  const [description, describe] = useTyped(row.description);
   return (
     <Ask
       title={sentence("Edit namespace {0}", row.name)}
       confirm={t("Save")}
       isReady={!!name.trim()}
+      rebase={rebase}
       act={async () => {
-        const now = await current(row);
-        requireUnchanged(row.name, [row.name, row.description], [now?.name, now?.description]);
-        await update({ ...row, name, description });
-        say(sentence("Saved {0}", name), () => update(row));
+        const seen = { name: row.name, versions: [row.version] };
+        const { after } = await update({ ...row, name, description }, seen);
+        say(sentence("Saved {0}", name), after && (() => update(row, after)));
       }}
     >
       <label class="wide">
@@ -125,25 +142,33 @@ function ChangeNamespace({ row }: { row: NamespaceRow }) {
   );
 }
 
-const RemoveNamespace = ({ row }: { row: NamespaceRow }) => (
-  <Ask
-    title={sentence("Delete namespace {0}?", row.name)}
-    confirm={t("Delete")}
-    act={async () => {
-      const removed = (await current(row)) ?? row;
-      await remove(row.namespaceId);
-      say(sentence("Deleted {0}", removed.name), () => create(removed));
-    }}
-  >
-    <div class="effect">
-      <p class="strong">{t("This namespace is empty.")}</p>
-      <p class="soft">{t("Clients that still use it will get an empty service list.")}</p>
-    </div>
-    <Command text={`nacre namespaces remove ${quoted(row.namespaceId)}`} />
-  </Ask>
-);
+function RemoveNamespace(props: { row: NamespaceRow }) {
+  const [row, rebase] = useNamespace(props.row);
+  return (
+    <Ask
+      title={sentence("Delete namespace {0}?", row.name)}
+      confirm={t("Delete")}
+      isReady={isEmpty(row)}
+      rebase={rebase}
+      act={async () => {
+        await remove(row.namespaceId, { name: row.name, versions: [row.version] });
+        say(sentence("Deleted {0}", row.name), () => create(row));
+      }}
+    >
+      <div class="effect">
+        <p class="strong">
+          {isEmpty(row)
+            ? t("This namespace is empty.")
+            : t("Only empty namespaces can be deleted.")}
+        </p>
+        <p class="soft">{t("Clients that still use it will get an empty service list.")}</p>
+      </div>
+      <Command text={`nacre namespaces remove ${quoted(row.namespaceId)}`} />
+    </Ask>
+  );
+}
 
-const isEmpty = (x: NamespaceRow) => x.services === 0 && x.configurations === 0;
+const isEmpty = (x: NamespaceRow) => x.services + x.configurations + x.drafts === 0;
 
 export const NamespacesPage: Page = ({ place }) => {
   const me = useMe();

@@ -1,24 +1,11 @@
 /** Dialogs that add, change and remove roles. */
 import { useState } from "preact/hooks";
 import type { NamespaceRow } from "../../api/answers";
-import { change } from "../../api/node";
 import { Ask, say } from "../../parts/dialog";
+import { useTyped } from "../../parts/rebase";
 import { phrase, plural, sentence, t } from "../../words/language";
-import {
-  adminRole,
-  giveRole,
-  setPermissions,
-  takeRole,
-  type Access,
-  type Permission,
-} from "./lists";
+import { adminRole, differs, roleOf, storeRole, useRole, type Access, type Role } from "./lists";
 import { PermissionEditor } from "./permission-editor";
-
-interface Role {
-  name: string;
-  users: string[];
-  permissions: Permission[];
-}
 
 /** A box for each user. */
 const UserBoxes = ({
@@ -52,14 +39,15 @@ const UserBoxes = ({
 export function AddRole({ access }: { access: Access }) {
   const [name, setName] = useState("");
   const [users, setUsers] = useState<string[]>([]);
-  const isTaken = access.permissions.has(name) || access.users.some(x => x.roles.includes(name));
+  const isTaken = access.roles.some(x => x.name === name);
   return (
     <Ask
       title={t("Create role")}
       confirm={t("Create")}
       isReady={!!name && users.length > 0 && !isTaken}
+      taken={t("A role with this name already exists.")}
       act={async () => {
-        for (const user of users) await giveRole(user, name);
+        await storeRole(roleOf(access, name), { users });
         say(sentence("Created {0} without permissions", name));
       }}
     >
@@ -79,33 +67,20 @@ export function AddRole({ access }: { access: Access }) {
   );
 }
 
-export function ChangeRole({
-  role,
-  access,
-  namespaces,
-}: {
-  role: Role;
-  access: Access;
-  namespaces: NamespaceRow[];
-}) {
-  const [permissions, setRights] = useState(role.permissions);
-  const [users, setUsers] = useState(role.users);
-  const store = async (from: Omit<Role, "name">, next: Omit<Role, "name">) => {
-    for (const x of next.users.filter(y => !from.users.includes(y))) await giveRole(x, role.name);
-    await setPermissions(role.name, from.permissions, next.permissions);
-    for (const x of from.users.filter(y => !next.users.includes(y))) await takeRole(x, role.name);
-  };
+export function ChangeRole(props: { role: Role; access: Access; namespaces: NamespaceRow[] }) {
+  const { access, namespaces } = props;
+  const [role, rebase] = useRole(props.role);
+  const [permissions, setRights] = useTyped(role.permissions);
+  const [users, setUsers] = useTyped(role.users);
   return (
     <Ask
       title={sentence("Edit role {0}", role.name)}
       confirm={t("Save")}
-      isReady={permissions !== role.permissions || users !== role.users}
+      isReady={differs(role, { users, permissions })}
+      rebase={rebase}
       act={async () => {
-        const next = { users, permissions };
-        await store(role, next);
-        say(sentence("{0} has {1}", role.name, plural(permissions.length, "permission")), () =>
-          store(next, role),
-        );
+        const undo = await storeRole(role, { users, permissions });
+        say(sentence("{0} has {1}", role.name, plural(permissions.length, "permission")), undo);
       }}
     >
       <PermissionEditor permissions={permissions} onChange={setRights} namespaces={namespaces} />
@@ -114,29 +89,28 @@ export function ChangeRole({
   );
 }
 
-export const RemoveRole = ({ role }: { role: Role }) => (
-  <Ask
-    title={sentence("Delete role {0}?", role.name)}
-    confirm={t("Delete")}
-    act={async () => {
-      // Without a user, it is taken from all of them.
-      await change("DELETE", "v3/auth/role", { role: role.name });
-      await setPermissions(role.name, role.permissions, []);
-      say(sentence("Deleted {0}", role.name), async () => {
-        for (const x of role.users) await giveRole(x, role.name);
-        await setPermissions(role.name, [], role.permissions);
-      });
-    }}
-  >
-    <div class="effect">
-      <p class="strong">
-        {phrase(
-          "{0} will lose {1}.",
-          plural(role.users.length, "user"),
-          plural(role.permissions.length, "permission"),
-        )}
-      </p>
-      {role.users.length > 0 && <p class="soft">{role.users.join(", ")}</p>}
-    </div>
-  </Ask>
-);
+export function RemoveRole(props: { role: Role }) {
+  const [role, rebase] = useRole(props.role);
+  return (
+    <Ask
+      title={sentence("Delete role {0}?", role.name)}
+      confirm={t("Delete")}
+      rebase={rebase}
+      act={async () => {
+        const undo = await storeRole(role, { users: [], permissions: [] });
+        say(sentence("Deleted {0}", role.name), undo);
+      }}
+    >
+      <div class="effect">
+        <p class="strong">
+          {phrase(
+            "{0} will lose {1}.",
+            plural(role.users.length, "user"),
+            plural(role.permissions.length, "permission"),
+          )}
+        </p>
+        {role.users.length > 0 && <p class="soft">{role.users.join(", ")}</p>}
+      </div>
+    </Ask>
+  );
+}

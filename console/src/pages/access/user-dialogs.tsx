@@ -8,15 +8,17 @@ import { Choice, Command, quoted } from "../../parts/basics";
 import { Ask, say } from "../../parts/dialog";
 import { namespaceOptions, useNamespaces } from "../../parts/namespace";
 import { NewPassword } from "../../parts/password";
+import { useTyped } from "../../parts/rebase";
 import { phrase, plural, sentence, t } from "../../words/language";
 import { inWords } from "./in-words";
 import {
-  clearUnusedRole,
-  giveOwnRole,
+  differs,
   isRoleOfOthers,
+  roleOf,
   roleOfOthersText,
-  setPermissions,
-  takeRole,
+  storeRole,
+  useRole,
+  usersPath,
   type Access,
 } from "./lists";
 import { PermissionEditor } from "./permission-editor";
@@ -32,22 +34,18 @@ export function AddUser({ access }: { access: Access }) {
   const namespaces = useNamespaces() ?? [];
   const { companyLogin } = useMe();
   const needsPassword = !companyLogin || !isOutsider(name);
-  const isRoleTaken = !!namespace && isRoleOfOthers(access, name);
+  const isRoleTaken = !!namespace && isRoleOfOthers(roleOf(access, name));
   return (
     <Ask
       title={t("Create user")}
       confirm={t("Create")}
       isReady={!!name && (!!password || !needsPassword) && !isTaken && !isRoleTaken}
       act={async () => {
-        await change("POST", "v3/auth/user", {
+        await change("POST", usersPath, {
           username: name,
           password: needsPassword ? password : "",
+          grant: namespace ? JSON.stringify([{ resource: `${namespace}:*:*`, action }]) : undefined,
         });
-        if (namespace) {
-          await clearUnusedRole(name);
-          await giveOwnRole(name);
-          await setPermissions(name, [], [{ resource: `${namespace}:*:*`, action }]);
-        }
         say(sentence("Created {0}", name));
       }}
     >
@@ -131,29 +129,22 @@ export function ChangeUser({
   access: Access;
   namespaces: NamespaceRow[];
 }) {
-  const own = access.permissions.get(user.name) ?? [];
-  const hasOwnRole = user.roles.includes(user.name);
-  const before = hasOwnRole ? own : [];
-  const [next, set] = useState(before);
-  const others = access.users.filter(x => x !== user && x.roles.includes(user.name));
-  const isRoleTaken = isRoleOfOthers(access, user.name);
-  const store = async () => {
-    // The node refuses permissions of a role that nobody has.
-    if (!hasOwnRole) await giveOwnRole(user.name);
-    await setPermissions(user.name, own, next);
-  };
-  const undo = async () => {
-    await setPermissions(user.name, next, own);
-    if (!hasOwnRole) await takeRole(user.name, user.name);
-  };
+  const [role, rebase] = useRole(roleOf(access, user.name));
+  const hasOwnRole = role.users.includes(user.name);
+  // The node drops the permissions of a role that nobody has.
+  const before = hasOwnRole ? role : { ...role, permissions: [] };
+  const [next, set] = useTyped(before.permissions);
+  const others = role.users.filter(x => x !== user.name);
+  const isRoleTaken = isRoleOfOthers(role);
   const inherited = user.roles.filter(x => x !== user.name);
   return (
     <Ask
       title={sentence("Permissions of {0}", user.name)}
       confirm={t("Save")}
-      isReady={next !== before && !isRoleTaken}
+      isReady={differs(before, { permissions: next }) && !isRoleTaken}
+      rebase={rebase}
       act={async () => {
-        await store();
+        const undo = await storeRole(before, { users: [...others, user.name], permissions: next });
         say(sentence("{0} has {1}", user.name, plural(next.length, "permission")), undo);
       }}
     >
@@ -166,10 +157,7 @@ export function ChangeUser({
       {isRoleTaken && <p class="fails">{roleOfOthersText()}</p>}
       {hasOwnRole && others.length > 0 && (
         <p class="warns">
-          {sentence(
-            "This also affects users with the same role: {0}.",
-            others.map(x => x.name).join(", "),
-          )}
+          {sentence("This also affects users with the same role: {0}.", others.join(", "))}
         </p>
       )}
       {next[0] && !isRoleTaken && (
@@ -181,11 +169,8 @@ export function ChangeUser({
   );
 }
 
-/** A cluster with nodes of 0.2.0 only removes the entry, and answers otherwise. */
-const loginsEnded = "delete user ok! Their logins have ended.";
-
 export function RemoveUser({ user, access }: { user: User; access: Access }) {
-  const own = access.permissions.get(user.name) ?? [];
+  const own = roleOf(access, user.name).permissions;
   const isEntry = !!useMe().companyLogin && isOutsider(user.name);
   const isPerson = isEntry && !user.name.startsWith("group:");
   return (
@@ -194,10 +179,11 @@ export function RemoveUser({ user, access }: { user: User; access: Access }) {
       confirm={t("Delete")}
       kind="harm"
       act={async () => {
-        const answer = await change("DELETE", "v3/auth/user", { username: user.name });
-        await clearUnusedRole(user.name);
+        const answer = await change<{ loginsEnded: boolean }>("DELETE", usersPath, {
+          username: user.name,
+        });
         if (!isPerson) say(sentence("Deleted {0}", user.name));
-        else if (answer === loginsEnded)
+        else if (answer.loginsEnded)
           say(sentence("Deleted {0}. Their logins have ended.", user.name));
         else
           say(

@@ -14,7 +14,7 @@ import { Waiting } from "../../parts/waiting";
 import { phrase, plural, sentence, t } from "../../words/language";
 import { Callers } from "./callers";
 import { inWords } from "./in-words";
-import { isAdmin, permissionsOf, useAccess, type Access, type Permission } from "./lists";
+import { isAdmin, permissionsOf, usersPath, type Access, type Permission } from "./lists";
 import { MayTest } from "./may-test";
 import { AddRole, ChangeRole, RemoveRole } from "./role-dialogs";
 import { AddUser, ChangeUser, RemoveUser, SetPassword } from "./user-dialogs";
@@ -142,12 +142,6 @@ function Users({ access }: { access: Access }) {
 
 function Roles({ access }: { access: Access }) {
   const spaces = useLive<Namespaces>("nacre/admin/namespaces").answer?.namespaces ?? [];
-  const names = new Set([...access.permissions.keys(), ...access.users.flatMap(x => x.roles)]);
-  const rows = [...names].map(name => ({
-    name,
-    users: access.users.filter(x => x.roles.includes(name)).map(x => x.name),
-    permissions: access.permissions.get(name) ?? [],
-  }));
   return (
     <section class="stack">
       <p class="soft">
@@ -158,7 +152,7 @@ function Roles({ access }: { access: Access }) {
       <Table
         label={t("Roles")}
         keyOf={x => x.name}
-        rows={rows}
+        rows={access.roles}
         sortBy={t("Role")}
         columns={[
           {
@@ -212,7 +206,7 @@ export const UsersPage: Page = ({ place }) => {
 
 const AllUsers: Page = ({ place }) => {
   const me = useMe();
-  const known = useAccess();
+  const known = useLive<Access>(usersPath);
   if (!known.answer)
     return (
       <>

@@ -2,16 +2,32 @@
 import { useState } from "preact/hooks";
 import { Ask, say } from "../../parts/dialog";
 import { TextField } from "../../parts/fields";
+import { useBase } from "../../parts/rebase";
 import { sentence, t } from "../../words/language";
-import { latestLabel, moveLabel, type Resource, type ResourceName } from "./resources";
+import {
+  latestLabel,
+  moveLabel,
+  readResource,
+  type Resource,
+  type ResourceName,
+} from "./resources";
 
 interface Props {
   of: ResourceName;
   resource: Resource;
 }
 
+const useLabels = ({ of, resource }: Props) =>
+  useBase(
+    resource,
+    () => readResource(of),
+    x => [...x.labels],
+  );
+
 /** @param label undefined adds one */
-export function LabelDialog({ of, resource, label: known }: Props & { label?: string }) {
+export function LabelDialog(props: Props & { label?: string }) {
+  const { of, label: known } = props;
+  const [resource, rebase] = useLabels(props);
   const from = known && resource.labels.get(known);
   const online = resource.versions.filter(x => x.status === "online").map(x => x.version);
   const [typed, setTyped] = useState("");
@@ -33,6 +49,7 @@ export function LabelDialog({ of, resource, label: known }: Props & { label?: st
       }
       confirm={known ? t("Move") : t("Add")}
       isReady={!isTaken && version !== from}
+      rebase={rebase}
       act={act}
     >
       {!known && (
@@ -67,13 +84,17 @@ export function LabelDialog({ of, resource, label: known }: Props & { label?: st
   );
 }
 
-export function RemoveLabelDialog({ of, resource, label }: Props & { label: string }) {
+export function RemoveLabelDialog(props: Props & { label: string }) {
+  const { of, label } = props;
+  const [resource, rebase] = useLabels(props);
   const from = resource.labels.get(label);
   return (
     <Ask
       title={sentence("Remove the label {0} of {1}?", label, of.name)}
       confirm={t("Remove")}
       kind="harm"
+      isReady={!!from}
+      rebase={rebase}
       act={async () => {
         await moveLabel(of, label, from, undefined);
         say(sentence("Removed the label {0}.", label), () => moveLabel(of, label, undefined, from));

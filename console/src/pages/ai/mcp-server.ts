@@ -1,6 +1,7 @@
 /** Reads and changes the latest version of an MCP server. */
 import { change, pathOf, Refusal, send } from "../../api/node";
-import { Conflict, requireUnchanged } from "../../api/unchanged";
+import { changeSeen } from "../../api/unchanged";
+import { useBase, type Facts } from "../../parts/rebase";
 import { t } from "../../words/language";
 import { elementsOf, membersOf, objectOf, type Members } from "./exact-json";
 
@@ -48,6 +49,33 @@ export async function readServer(namespaceId: string, mcpName: string): Promise<
   };
 }
 
+function factsOf(stored: StoredServer): Facts {
+  const { server: x, members } = stored;
+  const tools = toolsOf(stored).map(tool => membersOf(tool).inputSchema ?? "");
+  return [
+    [t("Version"), x.allVersions.map(y => y.version).join(", ")],
+    [t("Description"), x.description ?? ""],
+    [t("Protocol"), x.protocol ?? ""],
+    [t("Status"), x.enabled ? t("enabled") : t("disabled")],
+    [t("Addresses"), x.backendEndpoints.map(y => `${y.address}:${y.port}${y.path}`).join(", ")],
+    [t("Local server configuration (JSON)"), unlessNull(members.localServerConfig) ?? ""],
+    ...(x.toolSpec?.tools ?? []).map((y, i): Facts[0] => [
+      y.name,
+      `${y.description ?? ""} ${tools[i]!}`,
+    ]),
+  ];
+}
+
+/** The server that a dialog changes, unless it creates one. */
+export const useServer = <T extends StoredServer | undefined>(first: T) =>
+  useBase(
+    first,
+    old => readServer(old!.server.namespaceId, old!.server.name) as Promise<T>,
+    x => factsOf(x!),
+  );
+
+const seenOf = (x: StoredServer) => ({ name: x.server.name, versions: [x.md5] });
+
 const unlessNull = (json: string | undefined) => (json === "null" ? undefined : json);
 
 /**
@@ -72,11 +100,9 @@ export async function storeServer(
     endpointSpecification: endpoint && JSON.stringify(endpoint),
   };
   try {
-    await change(old ? "PUT" : "POST", mcpPath, fields, old && { casMd5: old.md5 });
+    await (old ? changeSeen("PUT", mcpPath, fields, seenOf(old)) : change("POST", mcpPath, fields));
   } catch (failed) {
-    if (!(failed instanceof Refusal) || failed.status !== 409) throw failed;
-    if (old && failed.has("otherMd5")) throw new Conflict(old.server.name);
-    throw failed.has("exists")
+    throw failed instanceof Refusal && failed.has("exists")
       ? new Error(t("An MCP server with this name already exists."))
       : failed;
   }
@@ -84,9 +110,8 @@ export async function storeServer(
 
 /** @param version undefined deletes all versions */
 export async function deleteServer(old: StoredServer, version: string | undefined): Promise<void> {
-  const { namespaceId, name, id } = old.server;
-  requireUnchanged(name, old.md5, (await readServer(namespaceId, name)).md5);
-  await change("DELETE", mcpPath, { namespaceId, mcpId: id, version });
+  const { namespaceId, id } = old.server;
+  await changeSeen("DELETE", mcpPath, { namespaceId, mcpId: id, version }, seenOf(old));
 }
 
 /** The tools, each as JSON. */

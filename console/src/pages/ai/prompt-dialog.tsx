@@ -1,11 +1,12 @@
 /** Publishes the first or the next version of a prompt. */
 import { useState } from "preact/hooks";
-import { change, pathOf, Refusal, send } from "../../api/node";
-import { requireUnchanged } from "../../api/unchanged";
+import { pathOf, send } from "../../api/node";
+import { changeSeen } from "../../api/unchanged";
 import { readJson } from "../../editor/formats/json";
 import { Ask, say } from "../../parts/dialog";
 import { CodeField, TextField } from "../../parts/fields";
 import { namespaceName } from "../../parts/namespace";
+import { useBase, useTyped } from "../../parts/rebase";
 import { sentence, t } from "../../words/language";
 import { indented, membersOf } from "./exact-json";
 import {
@@ -21,6 +22,7 @@ import {
 /** The version that a new one starts from. */
 interface Start {
   resource: Resource;
+  version: string | undefined;
   template: string;
   /** JSON, or empty. */
   variables: string;
@@ -31,11 +33,12 @@ export async function readStart(
   resource: Resource,
   version: string | undefined,
 ): Promise<Start> {
-  if (!version) return { resource, template: "", variables: "" };
+  if (!version) return { resource, version, template: "", variables: "" };
   const answer = await send("GET", pathOf(callOf("prompt", "/version"), fieldsOf(of, { version })));
   const { template = '""', variables = "null" } = membersOf(membersOf(await answer.text()).data);
   return {
     resource,
+    version,
     template: JSON.parse(template) as string,
     variables: variables === "null" ? "" : indented(variables),
   };
@@ -61,25 +64,30 @@ function complaintAboutVariables(json: string): string {
   }
 }
 
-/** The node's call would add a version to a prompt that the user has never seen. */
-async function requireUnused(x: ResourceName): Promise<void> {
-  try {
-    await readResource(x);
-  } catch (failed) {
-    if (failed instanceof Refusal && failed.status === 404) return;
-    throw failed;
-  }
-  throw new Error(t("A prompt with this name already exists."));
+/** A dialog that has started from the latest version follows it. */
+async function readAgain(namespace: string, { resource: old, version }: Start): Promise<Start> {
+  const of: ResourceName = { kind: "prompt", namespace, name: old.name };
+  const resource = await readResource(of);
+  return readStart(of, resource, version === old.latest ? resource.latest : version);
 }
 
-/** @param start undefined creates a prompt */
-export function PromptDialog({ namespace, start }: { namespace: string; start?: Start }) {
+/** Without `start`, it creates a prompt. */
+export function PromptDialog({ namespace, start: first }: { namespace: string; start?: Start }) {
+  const [start, rebase] = useBase(
+    first,
+    old => readAgain(namespace, old!),
+    x => [
+      [latestLabel, x!.resource.latest ?? ""],
+      [t("Template"), x!.template],
+      [t("Variables"), x!.variables],
+    ],
+  );
   const known = start?.resource;
   const [name, setName] = useState("");
   const [description, describe] = useState("");
-  const [typedVersion, setVersion] = useState(nextVersion(known));
-  const [template, setTemplate] = useState(start?.template ?? "");
-  const [variables, setVariables] = useState(start?.variables ?? "");
+  const [typedVersion, setVersion] = useTyped(nextVersion(known));
+  const [template, setTemplate] = useTyped(start?.template ?? "");
+  const [variables, setVariables] = useTyped(start?.variables ?? "");
   const [commitMsg, setMessage] = useState("");
   const version = typedVersion.trim();
   const versionComplaint = !plainVersion.test(version)
@@ -91,10 +99,9 @@ export function PromptDialog({ namespace, start }: { namespace: string; start?: 
   const act = async () => {
     const of: ResourceName = { kind: "prompt", namespace, name: known?.name ?? name.trim() };
     const before = known?.latest;
-    if (known) requireUnchanged(of.name, before, (await readResource(of)).latest);
-    else await requireUnused(of);
     const fields = { version, template, variables: variables.trim(), description, commitMsg };
-    await change("POST", callOf("prompt", ""), fieldsOf(of, fields));
+    const seen = { name: of.name, versions: [before] };
+    await changeSeen("POST", callOf("prompt", ""), fieldsOf(of, fields), seen);
     say(
       sentence("Published version {0} of {1}.", version, of.name),
       before ? () => moveLabel(of, latestLabel, version, before) : undefined,
@@ -110,6 +117,8 @@ export function PromptDialog({ namespace, start }: { namespace: string; start?: 
       confirm={t("Publish")}
       isWide
       isReady={!!template.trim() && !versionComplaint && !complaint}
+      rebase={rebase}
+      taken={known ? undefined : t("A prompt with this name already exists.")}
       act={act}
     >
       <div class="halves">

@@ -1,6 +1,6 @@
 /** Prompts, skills and AgentSpecs, which have one life cycle. */
-import { change, getValue, type Fields } from "../../api/node";
-import { requireUnchanged } from "../../api/unchanged";
+import { getValue, type Fields } from "../../api/node";
+import { changeSeen } from "../../api/unchanged";
 import { to } from "../../frame/place";
 import { t } from "../../words/language";
 
@@ -121,16 +121,13 @@ export async function moveLabel(
   from: string | undefined,
   version: string | undefined,
 ): Promise<void> {
-  const { labels } = await readResource(x);
-  requireUnchanged(x.name, from, labels.get(label));
-  if (label === latestLabel) {
-    await change("POST", callOf(x.kind, "/publish"), fieldsOf(x, { version }));
-  } else if (x.kind === "prompt") {
-    const method = version ? "PUT" : "DELETE";
-    await change(method, callOf(x.kind, "/label"), fieldsOf(x, { label, version }));
-  } else {
-    labels.delete(latestLabel); // the node then leaves it as it is
-    const json = JSON.stringify({ ...Object.fromEntries(labels), [label]: version });
-    await change("PUT", callOf(x.kind, "/labels"), fieldsOf(x, { labels: json }));
-  }
+  const seen = { name: x.name, versions: [from] };
+  await (label === latestLabel
+    ? changeSeen("POST", callOf(x.kind, "/publish"), fieldsOf(x, { version }), seen)
+    : changeSeen(
+        version ? "PUT" : "DELETE",
+        callOf(x.kind, "/label"),
+        fieldsOf(x, { label, version }),
+        seen,
+      ));
 }

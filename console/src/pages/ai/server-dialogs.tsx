@@ -5,9 +5,16 @@ import { Choice } from "../../parts/basics";
 import { Ask, say } from "../../parts/dialog";
 import { CodeField, TextField } from "../../parts/fields";
 import { namespaceName } from "../../parts/namespace";
+import { useTyped } from "../../parts/rebase";
 import { sentence, t } from "../../words/language";
 import { complaintAboutObject, indented, membersOf, objectOf } from "./exact-json";
-import { deleteServer, storeServer, type McpServer, type StoredServer } from "./mcp-server";
+import {
+  deleteServer,
+  storeServer,
+  useServer,
+  type McpServer,
+  type StoredServer,
+} from "./mcp-server";
 
 type Source = "same" | "DIRECT" | "REF";
 
@@ -37,21 +44,20 @@ function placeOf(server: McpServer | undefined): [Source, string] {
 
 const protocols = ["mcp-streamable", "mcp-sse", "stdio"];
 
-/** @param old undefined creates a server */
-export function ServerDialog({ namespace, old }: { namespace: string; old?: StoredServer }) {
+/** Without `old`, it creates a server. */
+export function ServerDialog({ namespace, old: first }: { namespace: string; old?: StoredServer }) {
+  const [old, rebase] = useServer(first);
   const known = old?.server;
-  const [name, setName] = useState(known?.name ?? "");
-  const [version, setVersion] = useState(known?.version ?? "1.0.0");
-  const [description, describe] = useState(known?.description ?? "");
-  const [protocol, setProtocol] = useState(known?.protocol ?? protocols[0]!);
-  const [isEnabled, enable] = useState(known?.enabled ?? true);
-  const [exportPath, setPath] = useState(known?.remoteServerConfig?.exportPath ?? "/mcp");
-  const [local, setLocal] = useState(() =>
-    indented(objectOf(membersOf(old?.members.localServerConfig))),
-  );
+  const [name, setName] = useTyped(known?.name ?? "");
+  const [version, setVersion] = useTyped(known?.version ?? "1.0.0");
+  const [description, describe] = useTyped(known?.description ?? "");
+  const [protocol, setProtocol] = useTyped(known?.protocol ?? protocols[0]!);
+  const [isEnabled, enable] = useTyped(known?.enabled ?? true);
+  const [exportPath, setPath] = useTyped(known?.remoteServerConfig?.exportPath ?? "/mcp");
+  const [local, setLocal] = useTyped(indented(objectOf(membersOf(old?.members.localServerConfig))));
   const [chosenSource, setSource] = useState<Source>("same");
   const [oldSource, oldPlace] = placeOf(known);
-  const [place, setPlace] = useState(oldPlace);
+  const [place, setPlace] = useTyped(oldPlace);
   const isLocal = protocol === "stdio";
   const isNewVersion = version.trim() !== known?.version;
   // An address belongs to one version, and ends with it.
@@ -95,6 +101,7 @@ export function ServerDialog({ namespace, old }: { namespace: string; old?: Stor
       }
       confirm={known ? t("Save") : t("Create")}
       isReady={endpoint !== null && !complaint && !isTaken}
+      rebase={rebase}
       act={act}
     >
       <div class="halves">
@@ -170,7 +177,8 @@ export function ServerDialog({ namespace, old }: { namespace: string; old?: Stor
   );
 }
 
-export function DeleteServerDialog({ old }: { old: StoredServer }) {
+export function DeleteServerDialog(props: { old: StoredServer }) {
+  const [old, rebase] = useServer(props.old);
   const { name, namespaceId, version: latest, allVersions } = old.server;
   const [version, choose] = useState(allVersions.length > 1 ? latest : "");
   return (
@@ -178,6 +186,7 @@ export function DeleteServerDialog({ old }: { old: StoredServer }) {
       title={sentence("Delete {0} from {1}?", name, namespaceName(namespaceId))}
       confirm={t("Delete")}
       kind="harm"
+      rebase={rebase}
       act={async () => {
         await deleteServer(old, version || undefined);
         say(sentence("Deleted {0}.", `${name} ${version}`.trim()));

@@ -2,21 +2,26 @@
 import { useState } from "preact/hooks";
 import { Ask, say } from "../../parts/dialog";
 import { CodeField, TextField } from "../../parts/fields";
+import { useTyped } from "../../parts/rebase";
 import { sentence, t } from "../../words/language";
 import { complaintAboutObject, indented, membersOf, objectOf } from "./exact-json";
-import { storeTools, toolsOf, type StoredServer, type Tool } from "./mcp-server";
+import { storeTools, toolsOf, useServer, type StoredServer, type Tool } from "./mcp-server";
 
 const placeOf = (old: StoredServer, name: string | undefined): number =>
   (old.server.toolSpec?.tools ?? []).findIndex(x => x.name === name);
 
 /** @param tool undefined adds one */
-export function ToolDialog({ old, tool }: { old: StoredServer; tool?: Tool }) {
+export function ToolDialog({ old: first, tool }: { old: StoredServer; tool?: Tool }) {
+  const [old, rebase] = useServer(first);
   const tools = toolsOf(old);
   const at = placeOf(old, tool?.name);
-  const members = membersOf(tools[at]);
+  // A tool that somebody else has deleted keeps its fields.
+  const members = membersOf(tools[at] ?? toolsOf(first)[placeOf(first, tool?.name)]);
   const [typed, setName] = useState(tool?.name ?? "");
-  const [description, describe] = useState(tool?.description ?? "");
-  const [schema, setSchema] = useState(() =>
+  const [description, describe] = useTyped(
+    (old.server.toolSpec?.tools?.[at] ?? tool)?.description ?? "",
+  );
+  const [schema, setSchema] = useTyped(
     indented(members.inputSchema ?? '{"type":"object","properties":{}}'),
   );
   const name = typed.trim();
@@ -43,6 +48,7 @@ export function ToolDialog({ old, tool }: { old: StoredServer; tool?: Tool }) {
       }
       confirm={t("Save")}
       isReady={!!name && !isTaken && !complaint}
+      rebase={rebase}
       act={act}
     >
       <TextField
@@ -62,20 +68,25 @@ export function ToolDialog({ old, tool }: { old: StoredServer; tool?: Tool }) {
   );
 }
 
-export const DeleteToolDialog = ({ old, tool: { name } }: { old: StoredServer; tool: Tool }) => (
-  <Ask
-    title={sentence("Delete {0} from {1}?", name, old.server.name)}
-    confirm={t("Delete")}
-    kind="harm"
-    act={async () => {
-      await storeTools(
-        old,
-        toolsOf(old).filter((_, i) => i !== placeOf(old, name)),
-        [name],
-      );
-      say(sentence("Deleted {0}.", name));
-    }}
-  >
-    <p class="effect">{t("Clients will no longer see this tool. This can't be undone.")}</p>
-  </Ask>
-);
+export function DeleteToolDialog(props: { old: StoredServer; tool: Tool }) {
+  const [old, rebase] = useServer(props.old);
+  const { name } = props.tool;
+  return (
+    <Ask
+      title={sentence("Delete {0} from {1}?", name, old.server.name)}
+      confirm={t("Delete")}
+      kind="harm"
+      rebase={rebase}
+      act={async () => {
+        await storeTools(
+          old,
+          toolsOf(old).filter((_, i) => i !== placeOf(old, name)),
+          [name],
+        );
+        say(sentence("Deleted {0}.", name));
+      }}
+    >
+      <p class="effect">{t("Clients will no longer see this tool. This can't be undone.")}</p>
+    </Ask>
+  );
+}

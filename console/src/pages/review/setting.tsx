@@ -1,29 +1,35 @@
 /** Whether a namespace requires a review, and who is exempt. */
 import { useState } from "preact/hooks";
 import { useMe } from "../../api/me";
-import { change, get } from "../../api/node";
-import { requireUnchanged } from "../../api/unchanged";
+import { get } from "../../api/node";
+import { changeSeen, type Seen } from "../../api/unchanged";
 import { AdminAct } from "../../parts/admin";
 import { Choice, Command, optionsFor, quoted } from "../../parts/basics";
 import { Ask, openDialog, say } from "../../parts/dialog";
 import { namespaceName } from "../../parts/namespace";
+import { merged, useBase, useTyped } from "../../parts/rebase";
 import { sentence, t } from "../../words/language";
 import { reviewPath, type Policies, type Policy } from "./model";
 
 interface Props {
   namespaceId: string;
   /** Undefined if it requires no review. */
-  policy: Policy | undefined;
+  policy: (Policy & { version?: string }) | undefined;
 }
 
-const apply = ({ namespaceId, policy }: Props) =>
+const apply = ({ namespaceId, policy }: Props, seen: Seen) =>
   policy
-    ? change("PUT", reviewPath, {
-        namespaceId,
-        exemptUsers: policy.exemptUsers.join(),
-        exemptGroups: policy.exemptGroups.join(),
-      })
-    : change("DELETE", reviewPath, { namespaceId });
+    ? changeSeen(
+        "PUT",
+        reviewPath,
+        {
+          namespaceId,
+          exemptUsers: policy.exemptUsers.join(),
+          exemptGroups: policy.exemptGroups.join(),
+        },
+        seen,
+      )
+    : changeSeen("DELETE", reviewPath, { namespaceId }, seen);
 
 const namesIn = (text: string): string[] =>
   text
@@ -40,32 +46,47 @@ function commandOf({ namespaceId, policy }: Props): string {
   return `sudo nacre review ${words}${optionsFor(namespaceId)}`;
 }
 
-function ReviewDialog(old: Props) {
-  const { namespaceId, policy } = old;
-  const [isOn, turn] = useState(true);
-  const [users, setUsers] = useState(policy?.exemptUsers.join(", ") ?? "");
-  const [groups, setGroups] = useState(policy?.exemptGroups.join(", ") ?? "");
+const useNames = (stored: string[] = []) =>
+  useTyped(stored.join(", "), (from, typed, now) =>
+    merged(namesIn(from), namesIn(typed), namesIn(now)).join(", "),
+  );
+
+function ReviewDialog(first: Props) {
+  const { namespaceId } = first;
+  const [old, rebase] = useBase<Props>(
+    first,
+    async () => {
+      const { namespaces } = await get<Policies>(reviewPath);
+      return { namespaceId, policy: namespaces.find(x => x.namespaceId === namespaceId) };
+    },
+    ({ policy: x }) => [
+      [t("Review"), x ? t("Required") : t("Not required")],
+      [t("Exempt users"), x?.exemptUsers.join(", ") ?? ""],
+      [t("Exempt groups"), x?.exemptGroups.join(", ") ?? ""],
+    ],
+  );
+  const { policy } = old;
+  const [isWanted, turn] = useState(true);
+  const isOn = isWanted || !policy;
+  const [users, setUsers] = useNames(policy?.exemptUsers);
+  const [groups, setGroups] = useNames(policy?.exemptGroups);
   const exempt = { exemptUsers: namesIn(users), exemptGroups: namesIn(groups) };
   const next = { namespaceId, policy: isOn ? { namespaceId, ...exempt } : undefined };
   const act = async () => {
-    const { namespaces } = await get<Policies>(reviewPath);
-    requireUnchanged(
-      namespaceName(namespaceId),
-      policy,
-      namespaces.find(x => x.namespaceId === namespaceId),
-    );
-    await apply(next);
+    const seen = { name: namespaceName(namespaceId), versions: [policy?.version] };
+    const { after } = await apply(next, seen);
     say(
       isOn
         ? sentence("{0} now requires reviews", namespaceName(namespaceId))
         : sentence("{0} no longer requires reviews", namespaceName(namespaceId)),
-      () => apply(old),
+      after && (() => apply(old, after)),
     );
   };
   return (
     <Ask
       title={sentence("Reviews in {0}", namespaceName(namespaceId))}
       confirm={policy ? t("Save") : t("Require review")}
+      rebase={rebase}
       act={act}
     >
       {policy && (

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { AddressLink, When } from "../../parts/basics";
 import { clock, number, phrase, plural, t } from "../../words/language";
-import type { Happening, Instance, Override, Why } from "./answers";
+import type { Happening, Instance, OverridePart, Why } from "./answers";
 import { isLoss, newestFirst } from "./events";
 import { addressOf, ipOf, partsOf, personOf } from "./names";
 import { UsedSites } from "./other-sites";
@@ -13,7 +13,7 @@ const day = 86_400_000;
 const explainedMax = 2;
 
 /** A sentence with the end, the reason and the author of a change, as far as they are known. */
-export const aboutChange = (subject: ComponentChildren, what: ComponentChildren, x: Override) =>
+const aboutChange = (subject: ComponentChildren, what: ComponentChildren, x: OverridePart) =>
   phrase(
     x.until
       ? x.reason
@@ -32,15 +32,16 @@ export const aboutChange = (subject: ComponentChildren, what: ComponentChildren,
 /** Why callers don't get an instance. */
 export function Explanation({ of: x }: { of: Instance }) {
   const subject = <AddressLink address={partsOf(x.instance).ip} />;
-  const { override } = x;
-  if (override && !override.enabled)
-    return (
-      <>{aboutChange(subject, <span class="person strong">{t("is offline")}</span>, override)}</>
-    );
-  if (override && x.state === "unweighted" && override.weight === 0)
-    return (
-      <>{aboutChange(subject, <span class="person strong">{t("has weight 0")}</span>, override)}</>
-    );
+  const parts = x.override?.parts ?? [];
+  const offline = parts.filter(y => y.part === "offline");
+  const causes =
+    offline.length > 0 || x.state !== "unweighted" ? offline : parts.filter(y => y.weight === 0);
+  const state = offline.length > 0 ? t("is offline") : t("has weight 0");
+  if (causes.length > 0)
+    return causes.map((y, i) => [
+      i > 0 && " ",
+      aboutChange(subject, <span class="person strong">{state}</span>, y),
+    ]);
   const [kind, what, why] =
     x.state === "unhealthy"
       ? ["fails", t("is unhealthy"), x.why]

@@ -10,17 +10,27 @@ export interface Values {
   metadata: Metadata;
 }
 
-/** What an operator has set for an instance. It stays until its end, or until somebody ends it. */
+/** One change by an operator. It stays until its end, or until somebody ends it. */
+export interface OverridePart {
+  /** There is one `offline` part for each reason. */
+  part: "offline" | "online" | "weight" | "metadata";
+  weight?: number;
+  metadata?: Metadata;
+  /** Such as `alice@10.0.0.7`. */
+  setBy: string;
+  reason: string;
+  until: number | null;
+  version: string;
+}
+
+/** What operators have set for an instance. */
 export interface Override {
   enabled: boolean;
   weight: number;
   /** Only the keys that differ from those of the client, or add to them. */
   metadata: Metadata;
-  /** Such as `alice@10.0.0.7`. */
-  setBy: string;
   setAt: number;
-  reason: string;
-  until: number | null;
+  parts: OverridePart[];
 }
 
 export interface Instance {
@@ -39,6 +49,8 @@ export interface Instance {
   override: Override | null;
   /** Null while callers don't get it. */
   consumers: Values | null;
+  /** Only persistent instances have one. */
+  version?: string;
 }
 
 /** Something that happened to a service. */
@@ -154,5 +166,6 @@ export interface ServiceDetails {
   metadata: Metadata;
   protectThreshold: number;
   selector: { type: string; expression?: string };
+  version: string;
   ephemeral: boolean;
 }

@@ -3,12 +3,13 @@ import type { ComponentChildren } from "preact";
 import { classes, ServiceLink, State, When } from "../../parts/basics";
 import { Namespace } from "../../parts/namespace";
 import { SelectAll, Table, type Column } from "../../parts/table";
-import { clock, number, phrase, plural, sentence, t } from "../../words/language";
+import { number, phrase, sentence, t } from "../../words/language";
 import type { Happening, Instance, Metadata } from "./answers";
 import { Events } from "./events";
 import { LastHour } from "./last-hour";
 import { Layers } from "./layers";
-import { addressOf, ipOf, keyOf, partsOf, personOf, serviceOf } from "./names";
+import { addressOf, ipOf, keyOf, partsOf, serviceOf } from "./names";
+import { Part } from "./override-part";
 import { ProbeResult, type Probe } from "./probes";
 
 /** An instance, or the place of one that went. */
@@ -84,7 +85,7 @@ export function InstanceTable({
       about: t("by an operator"),
       phone: "whole",
       kind: "layer layer-changed",
-      cell: x => x.instance?.override && <Changes of={x.instance} />,
+      cell: x => x.instance?.override?.parts.map(y => <Part key={y.version} of={y} />),
     },
     {
       title: t("Returned"),
@@ -211,30 +212,6 @@ function Reported({
       )}
       {probe && <ProbeResult of={probe} />}
       {facts.length > 0 && <div class="faint small long-name">{facts.join(" · ")}</div>}
-    </>
-  );
-}
-
-/** More changed values of metadata than this are only counted. */
-const namedValuesMax = 2;
-
-function Changes({ of: { override, reported } }: { of: Instance }) {
-  if (!override) return null;
-  const { enabled, weight, metadata, until, setBy, reason } = override;
-  const values = Object.entries(metadata).map(([key, value]) => `${key}=${value}`);
-  const changes = [
-    enabled !== reported.enabled && (enabled ? t("online") : t("offline")),
-    weight !== reported.weight && sentence("weight {0}", weight),
-    values.length > namedValuesMax ? plural(values.length, "metadata value") : values.join(", "),
-  ].filter(Boolean);
-  return (
-    <>
-      <span class="person strong">{changes.join(", ") || t("none")}</span>
-      {until && <> {phrase("until {0}", clock(until))}</>}
-      <div class="faint small long-name">
-        {personOf(setBy)}
-        {reason && `: ${reason}`}
-      </div>
     </>
   );
 }

@@ -1,6 +1,7 @@
 /** Rows of keys and values, for metadata. */
 import { useState } from "preact/hooks";
 import { Button } from "../../parts/basics";
+import { merged, useTyped } from "../../parts/rebase";
 import { t } from "../../words/language";
 import type { Metadata } from "./answers";
 
@@ -12,6 +13,12 @@ export const pairsOf = (x: Metadata): Pair[] => Object.entries(x);
 export const metadataOf = (pairs: readonly Pair[]): Metadata =>
   Object.fromEntries<string>(
     pairs.map(([key, value]): Pair => [key.trim(), value]).filter(([key]) => key),
+  );
+
+/** The state of the rows. They are merged by their keys. */
+export const usePairs = (stored: Pair[]) =>
+  useTyped(stored, (from, typed, now) =>
+    pairsOf(merged(metadataOf(from), metadataOf(typed), metadataOf(now))),
   );
 
 /** The first key that appears twice. */

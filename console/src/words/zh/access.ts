@@ -164,4 +164,10 @@ export const access: Readonly<Record<string, string>> = {
   "configuration {0}": "配置 {0}",
   "AI resource {0}": "AI 资源 {0}",
   "service {0}": "服务 {0}",
+  "Move label": "移动标签",
+  "Remove label": "删除标签",
+  "Publish gray release to all": "灰度转全量发布",
+  "Undo configuration change": "撤销配置变更",
+  "Undo instance change": "撤销实例变更",
+  "Update role": "修改角色",
 };

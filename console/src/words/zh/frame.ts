@@ -144,4 +144,5 @@ export const frame: Readonly<Record<string, string>> = {
   "Translated by a language model": "中文由语言模型翻译",
   "Someone else has changed {0}, so nothing was changed.": "{0} 已被其他人修改，本次操作未生效。",
   "Close this dialog to see the new version.": "请关闭对话框查看新版本。",
+  "Check what has changed before you confirm again.": "请先查看以下变更，再重新确认。",
 };

@@ -151,7 +151,6 @@ export const services: Readonly<Record<string, string>> = {
   "1 h": "1 小时",
   "4 h": "4 小时",
   "1 day": "1 天",
-  "has weight {0}": "权重为 {0}",
   "currently {0}": "现在 {0}",
   "{0} available now, {1} afterwards": "现在 {0} 个可用，之后 {1} 个",
   "{0} → {1} available": "可用 {0} → {1}",
@@ -165,8 +164,6 @@ export const services: Readonly<Record<string, string>> = {
   "Calls can still arrive: Spring's load balancer caches instances for about 35 s.":
     "仍可能有调用到达：Spring 的负载均衡器会将实例缓存约 35 秒。",
   "No changes.": "没有变化：当前已是该状态。",
-  "The existing override expires at {0}. After this change, it will not expire.":
-    "之前的变更于 {0} 到期。现在将一直有效，直到手动恢复。",
   "{0}: {1} available (before: {2})": "{0}：{1} 个可用（之前 {2} 个）",
   "Failed to update {0}: {1}": "{0} 未修改：{1}",
   "Failed to update {0}": "{0}未修改",
@@ -291,11 +288,13 @@ export const services: Readonly<Record<string, string>> = {
     "剩余实例比之前显示的更少。请核对后再次确认。",
   "Registered metadata": "注册的元数据",
   "Saved.": "已保存。",
-  "The new reason and duration apply to the whole override.":
-    "新的原因和持续时间适用于整个人工变更。",
-  "Offline instances stay offline, with their reason and duration.":
-    "已下线的实例保持下线，原因和持续时间不变。",
-  "As in Nacos, an override also fixes the status and the weight. The application can't change them until you clear it.":
-    "与 Nacos 一样，人工变更会同时固定上下线状态和权重。清除之前，应用无法修改它们。",
   "Available after this change: {0} of {1}": "变更后可用实例：{0} / {1}",
+  "Keys that are not listed stay as each instance has them.": "未列出的键在各实例上保持不变。",
+  "End entry": "结束此记录",
+  "Offline entries to end": "要结束的下线记录",
+  "no reason": "未填写原因",
+  "Someone else has changed {0}. This dialog now only covers the instances that are left.":
+    "{0} 已被其他人修改。此对话框现在只针对尚未修改的实例。",
+  "This affects these existing overrides:": "将影响以下已有的人工变更：",
+  "A service with this name already exists.": "已存在同名服务。",
 };

@@ -1,13 +1,22 @@
 /** What a change would do, as the node predicts it. */
 import { useEffect, useState } from "preact/hooks";
 import { useRead } from "../../../api/live";
+import { change } from "../../../api/node";
 import { classes, State } from "../../../parts/basics";
-import { clock, number, phrase, plural, sentence, t } from "../../../words/language";
+import { number, phrase, plural, sentence, t } from "../../../words/language";
 import type { Instance } from "../answers";
 import { useSettled } from "../hooks";
 import { fullName, keyOf, serviceOf, type ServiceId } from "../names";
 import { subscriberCount, type SubscriberCounts } from "../subscriber-counts";
-import { send, together, type Effect, type Wish } from "./overrides";
+import {
+  methodOf,
+  overridesPath,
+  requestOf,
+  together,
+  type Answer,
+  type Effect,
+  type Wish,
+} from "./overrides";
 import { isEverywhere, targetsOf, type Chosen, type Subject } from "./subject";
 
 export interface Preview {
@@ -15,9 +24,12 @@ export interface Preview {
   complaint?: string;
 }
 
-async function predict(subject: Subject, wish: Wish | undefined): Promise<Effect[]> {
+async function predict(subject: Subject, wish: Wish): Promise<Effect[]> {
   const answers = [];
-  for (const x of targetsOf(subject, wish)) answers.push(await send(x, wish, { preview: true }));
+  for (const x of targetsOf(subject, wish))
+    answers.push(
+      await change<Answer>(methodOf(wish), overridesPath, { ...requestOf(x, wish), preview: true }),
+    );
   return together(answers);
 }
 
@@ -25,23 +37,23 @@ async function predict(subject: Subject, wish: Wish | undefined): Promise<Effect
  * Asks the node for the effect, and again after each change of the wish.
  * @param wish `null` while a field has no valid value
  */
-export function usePreview(subject: Subject, wish: Wish | undefined | null) {
+export function usePreview(subject: Subject, wish: Wish | null) {
   const [preview, set] = useState<Preview>({});
   const settled = useSettled(JSON.stringify(wish));
   useEffect(() => {
     if (settled === "null") return;
     let isOver = false;
-    predict(subject, settled ? (JSON.parse(settled) as Wish) : undefined).then(
+    predict(subject, JSON.parse(settled) as Wish).then(
       effects => isOver || set({ effects }),
       (failed: unknown) => isOver || set({ complaint: (failed as Error).message }),
     );
     return () => {
       isOver = true;
     };
-  }, [settled]);
+  }, [settled, subject]);
   /** Throws, and shows the new effect, if fewer instances would be left than the user was told. */
   const verify = async () => {
-    const effects = await predict(subject, wish ?? undefined);
+    const effects = await predict(subject, wish!);
     const isSame = (a: Effect, b: Effect) =>
       a.namespaceId === b.namespaceId && a.service === b.service;
     const isWorse = (x: Effect) =>
@@ -82,7 +94,6 @@ export function Effects({ subject, preview }: { subject: Subject; preview: Previ
           {t("The override keeps the instance offline, even if its client enables it.")}
         </p>
       )}
-      {effects && <EndRemoved effects={effects} />}
     </div>
   );
 }
@@ -194,16 +205,4 @@ function Blocks({
       ))}
     </div>
   );
-}
-
-function EndRemoved({ effects }: { effects: Effect[] }) {
-  const end = Math.max(0, ...effects.map(x => x.removedEnd ?? 0));
-  return end > 0 ? (
-    <p class="warns strong">
-      {phrase(
-        "The existing override expires at {0}. After this change, it will not expire.",
-        clock(end),
-      )}
-    </p>
-  ) : null;
 }

@@ -1,51 +1,32 @@
 /** Ends what people changed. */
 import { Command } from "../../../parts/basics";
 import { Ask } from "../../../parts/dialog";
-import { phrase, plural, sentence, t } from "../../../words/language";
-import { addressOf } from "../names";
+import { sentence, t } from "../../../words/language";
 import { Effects, usePreview } from "./effects";
-import { applyAndReport } from "./report";
-import { endingCommandsFor, isEverywhere, type Subject } from "./subject";
-import { EarlierChange } from "./terms";
+import { useChange } from "./report";
+import { endingCommandsFor, isEverywhere, nameOf, type Subject } from "./subject";
+import { Replaced } from "./terms";
 
-const shownMax = 5;
-
-/** @param subject its `chosen` instances have been changed */
-export function EndDialog({ subject, onDone }: { subject: Subject; onDone?: () => void }) {
-  const { chosen } = subject;
-  const preview = usePreview(subject, undefined);
-  const subjectName = isEverywhere(subject)
-    ? subject.ip
-    : chosen.length === 1
-      ? addressOf(chosen[0]!)
-      : plural(chosen.length, "instance");
+/** Its `chosen` instances have been changed. */
+export function EndDialog(props: { subject: Subject; onDone?: () => void }) {
+  const { subject, rebase, apply } = useChange(props.subject, props.onDone);
+  const preview = usePreview(subject, {});
+  const subjectName = isEverywhere(subject) ? subject.ip : nameOf(subject);
   return (
     <Ask
       title={
-        chosen.length === 1
+        subject.chosen.length === 1
           ? sentence("Clear the override of {0}?", subjectName)
           : sentence("Clear the overrides of {0}?", subjectName)
       }
       confirm={t("Clear override")}
       isReady={!!preview.effects}
-      act={async () => {
-        await preview.verify();
-        await applyAndReport(subject, undefined);
-        onDone?.();
-      }}
+      rebase={rebase}
+      act={() => preview.verify().then(() => apply({}))}
     >
       <p class="strong">{t("This restores the registered status, weight and metadata.")}</p>
       <Effects subject={subject} preview={preview} />
-      <ul class="person">
-        {chosen.slice(0, shownMax).map(x => (
-          <li key={`${x.service}${x.instance}`}>
-            <EarlierChange of={x} />
-          </li>
-        ))}
-        {chosen.length > shownMax && (
-          <li>{phrase("and {0}", plural(chosen.length - shownMax, "more instance"))}</li>
-        )}
-      </ul>
+      <Replaced subject={subject} wish={{}} />
       {endingCommandsFor(subject).map(x => (
         <Command key={x} text={x} />
       ))}

@@ -3,16 +3,16 @@ import { useState } from "preact/hooks";
 import { useMe } from "../../../api/me";
 import { Command, State } from "../../../parts/basics";
 import { Ask } from "../../../parts/dialog";
-import { plural, sentence, t } from "../../../words/language";
+import { sentence, t } from "../../../words/language";
 import type { Instance } from "../answers";
 import { curl } from "../curl";
-import { addressOf, fullName, partsOf } from "../names";
-import { metadataOf, Pairs, pairsOf, repeatedKey, type Pair } from "../pairs";
+import { metadataOf, Pairs, pairsOf, repeatedKey, usePairs, type Pair } from "../pairs";
 import { MetadataList } from "../settings/part";
 import { Effects, usePreview } from "./effects";
-import { applyAndReport } from "./report";
-import type { Chosen } from "./subject";
-import { TermsPart, usualTerms, wishOf } from "./terms";
+import { overridesPath, requestOf, targetOf } from "./overrides";
+import { useChange } from "./report";
+import { nameOf, type Chosen } from "./subject";
+import { Replaced, TermFields, usualTerms, wishOf } from "./terms";
 
 /** The changed values that all instances have. */
 function sharedPairs(instances: Instance[]): Pair[] {
@@ -24,31 +24,30 @@ const keysOf = (instances: Instance[]) => [
   ...new Set(instances.flatMap(x => Object.keys(x.reported.metadata))),
 ];
 
-export function MetadataDialog({ subject, onDone }: { subject: Chosen; onDone?: () => void }) {
+export function MetadataDialog(props: { subject: Chosen; onDone?: () => void }) {
+  const { subject, rebase, apply } = useChange(props.subject, props.onDone);
   const me = useMe();
-  const { chosen, service } = subject;
-  const [pairs, setPairs] = useState<Pair[]>(() => [...sharedPairs(chosen), ["", ""]]);
+  const { chosen } = subject;
+  const shared = sharedPairs(chosen);
+  const [pairs, setPairs] = usePairs([...shared, ["", ""]]);
   const [terms, setTerms] = useState(usualTerms);
   const repeated = repeatedKey(pairs);
-  const wish = { metadata: metadataOf(pairs), ...wishOf(terms) };
+  const metadata = { shown: metadataOf(shared), typed: metadataOf(pairs) };
+  const wish = { metadata, ...wishOf(terms) };
   const preview = usePreview(subject, wish);
-  const { address, cluster } = partsOf(chosen[0]!.instance);
+  const request = requestOf(targetOf(chosen[0]!), wish);
   return (
     <Ask
-      title={sentence(
-        "Edit metadata of {0}",
-        chosen.length === 1 ? addressOf(chosen[0]!) : plural(chosen.length, "instance"),
-      )}
+      title={sentence("Edit metadata of {0}", nameOf(subject))}
       confirm={t("Save")}
       isReady={!!preview.effects && !repeated}
-      act={async () => {
-        await preview.verify();
-        await applyAndReport(subject, wish);
-        onDone?.();
-      }}
+      rebase={rebase}
+      act={() => preview.verify().then(() => apply(wish))}
     >
       <p class="soft">{t("These values override or extend the registered metadata.")}</p>
-      {chosen.length === 1 && (
+      {chosen.length > 1 ? (
+        <p class="soft">{t("Keys that are not listed stay as each instance has them.")}</p>
+      ) : (
         <details>
           <summary>{t("Registered metadata")}</summary>
           <MetadataList of={chosen[0]!.reported.metadata} />
@@ -57,23 +56,9 @@ export function MetadataDialog({ subject, onDone }: { subject: Chosen; onDone?: 
       <Pairs legend={t("Metadata")} pairs={pairs} known={keysOf(chosen)} onChange={setPairs} />
       {repeated && <State kind="fails">{sentence("Duplicate key: {0}", repeated)}</State>}
       <Effects subject={subject} preview={preview} />
-      <TermsPart chosen={chosen} wish={wish} value={terms} onChange={setTerms} />
-      <Command
-        text={curl(
-          "PUT",
-          "nacre/admin/overrides",
-          {
-            service: fullName(service),
-            namespaceId: service.namespace,
-            instance: address,
-            cluster,
-            metadata: JSON.stringify(wish.metadata),
-            reason: wish.reason || undefined,
-            for: wish.for,
-          },
-          me.authentication,
-        )}
-      />
+      <Replaced subject={subject} wish={wish} />
+      <TermFields value={terms} onChange={setTerms} />
+      <Command text={curl("PUT", overridesPath, request, me.authentication)} />
     </Ask>
   );
 }

@@ -1,13 +1,35 @@
-/** Shows what a change did, and offers the way back. */
+/** Makes a change of instances, shows what it did, and offers the way back. */
+import { useRef } from "preact/hooks";
+import { changeSeen, Conflict } from "../../../api/unchanged";
 import { say } from "../../../parts/dialog";
-import { number, phrase, plural, t } from "../../../words/language";
-import { serviceOf } from "../names";
-import { apply, type Effect, type Outcome, type Wish } from "./overrides";
-import { targetsOf, type Subject } from "./subject";
+import { useBase, type Facts } from "../../../parts/rebase";
+import { number, phrase, plural, sentence, t } from "../../../words/language";
+import type { Instance } from "../answers";
+import { addressOf, serviceOf } from "../names";
+import { partInWords } from "../override-part";
+import {
+  methodOf,
+  overridesPath,
+  readAgain,
+  replacedBy,
+  requestOf,
+  together,
+  undoAll,
+  type Answer,
+  type Effect,
+  type Target,
+  type Wish,
+} from "./overrides";
+import { isEverywhere, nameOf, scopeOf, targetsOf, type Subject } from "./subject";
 
 const shownMax = 3;
 
-function Report({ effects, failures }: Outcome) {
+interface Failure {
+  target: Target;
+  error: Error;
+}
+
+function Report({ effects, failures }: { effects: Effect[]; failures: Failure[] }) {
   return (
     <>
       {failures.length === 0 && (effects.length === 0 ? t("No changes.") : t("Saved."))}
@@ -22,8 +44,8 @@ function Report({ effects, failures }: Outcome) {
         </span>
       )}
       {failures.slice(0, shownMax).map(x => (
-        <span key={x.address} class="line">
-          {phrase("Failed to update {0}: {1}", x.address, x.why)}
+        <span key={x.target.address} class="line">
+          {phrase("Failed to update {0}: {1}", x.target.address, x.error.message)}
         </span>
       ))}
       {failures.length > shownMax && (
@@ -46,9 +68,56 @@ const Result = ({ of: x }: { of: Effect }) => (
   </>
 );
 
-/** Changes the targets and reports it. */
-export async function applyAndReport(subject: Subject, wish: Wish | undefined): Promise<void> {
-  const { undo, ...outcome } = await apply(targetsOf(subject, wish), wish, subject.chosen);
-  const canUndo = outcome.effects.length > 0;
-  say(<Report {...outcome} />, canUndo ? async () => say(<Report {...await undo()} />) : undefined);
+export const labelOf = (subject: Subject, x: Instance): string =>
+  isEverywhere(subject) ? `${serviceOf(x).name} ${addressOf(x)}` : addressOf(x);
+
+function factsOf(label: string, { override }: Instance): Facts {
+  const values = Object.entries(override?.metadata ?? {});
+  return [
+    [label, override?.parts.map(partInWords).join("\n") ?? ""],
+    ...values.map(([key, value]): Facts[0] => [`${label} ${key}`, value]),
+  ];
+}
+
+/** After a conflict, `subject` only has the instances that are left, as they are now. */
+export function useChange<S extends Subject>(first: S, onDone?: () => void) {
+  const answers = useRef<Answer[]>([]).current;
+  const left = useRef<Target[]>([]);
+  const [subject, rebase] = useBase(
+    first,
+    old => readAgain(old, left.current),
+    ({ chosen }) =>
+      chosen
+        .filter(x => left.current.some(y => y.seen.some(z => z.instance === x.instance)))
+        .flatMap(x => factsOf(labelOf(first, x), x)),
+  );
+  const apply = async (wish: Wish) => {
+    const targets = targetsOf(subject, wish);
+    const failures: Failure[] = [];
+    for (const target of targets) {
+      const versions = target.seen.flatMap(x => replacedBy(wish, x)).map(x => x.version);
+      const seen = { name: target.address, versions };
+      await changeSeen<Answer>(methodOf(wish), overridesPath, requestOf(target, wish), seen).then(
+        x => answers.push(x.value),
+        (error: unknown) => failures.push({ target, error: error as Error }),
+      );
+    }
+    left.current = failures.map(x => x.target);
+    if (failures.length === targets.length) throw failures[0]!.error;
+    const effects = together(answers);
+    const undo = async () => {
+      await undoAll(nameOf(first), scopeOf(first), answers);
+      say(sentence("{0}: previous settings restored", nameOf(first)));
+    };
+    say(<Report effects={effects} failures={failures} />, effects.length > 0 ? undo : undefined);
+    onDone?.();
+    const conflict = failures.find(x => x.error instanceof Conflict);
+    if (!conflict) return;
+    const message = sentence(
+      "Someone else has changed {0}. This dialog now only covers the instances that are left.",
+      conflict.target.address,
+    );
+    throw Object.assign(new Conflict(""), { message });
+  };
+  return { subject, rebase, apply };
 }

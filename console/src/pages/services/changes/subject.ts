@@ -1,8 +1,10 @@
 /** The instances that a dialog changes. */
+import type { Fields } from "../../../api/node";
 import { optionsFor, quoted } from "../../../parts/basics";
+import { plural } from "../../../words/language";
 import type { Instance } from "../answers";
-import { addressOf, type ServiceId } from "../names";
-import { targetOf, wishFor, type Target, type Wish } from "./overrides";
+import { addressOf, fullName, type ServiceId } from "../names";
+import { targetOf, type Target, type Wish } from "./overrides";
 
 /** Some instances of a service. */
 export interface Chosen {
@@ -25,22 +27,19 @@ export type Subject = Chosen | Everywhere;
 
 export const isEverywhere = (x: Subject): x is Everywhere => "ip" in x;
 
-/**
- * An instance has one reason and one end for its whole override. They stay when it goes online
- * again, and while it stays offline: otherwise, a short change of the weight would put it online.
- */
-export function keepsTerms({ override, reported }: Instance, wish: Wish): boolean {
-  if (!override) return false;
-  return wish.enabled === undefined ? !override.enabled : wish.enabled && reported.enabled;
-}
+export const nameOf = ({ chosen }: Subject): string =>
+  chosen.length === 1 ? addressOf(chosen[0]!) : plural(chosen.length, "instance");
 
-export function targetsOf(x: Subject, wish: Wish | undefined): Target[] {
-  if (isEverywhere(x) && !wish?.enabled) return [{ address: x.ip, namespace: x.namespace }];
-  return x.chosen.map(y => {
-    const kept = wish && keepsTerms(y, wish) ? wishFor(y.override!) : undefined;
-    return { ...targetOf(y), terms: kept && { reason: kept.reason, for: kept.for } };
-  });
-}
+export const scopeOf = (x: Subject): Fields =>
+  isEverywhere(x)
+    ? { everywhere: true, namespaceId: x.namespace }
+    : { service: fullName(x.service), namespaceId: x.service.namespace };
+
+/** Only taking an address offline also covers instances that the user has not seen. */
+export const targetsOf = (x: Subject, wish: Wish): Target[] =>
+  isEverywhere(x) && wish.enabled === false
+    ? [{ scope: scopeOf(x), address: x.ip, seen: x.chosen }]
+    : x.chosen.map(targetOf);
 
 /** Longer lists of commands are cut off. */
 const commandsMax = 3;
@@ -64,15 +63,17 @@ export function commandsFor(x: Subject, name: string, rest = ""): string[] {
 }
 
 /** `nacre overrides` with the option that ends changes. */
-export function endingCommandsFor(x: Subject): string[] {
+export function endingCommandsFor(x: Subject, reason?: string): string[] {
+  const end = reason === undefined ? "" : ` --reason ${quoted(reason)}`;
   if (isEverywhere(x))
     return [
-      `nacre overrides --clear ${x.ip}${x.namespace === undefined ? "" : ` -n ${quoted(x.namespace)}`}`,
+      `nacre overrides --clear ${x.ip}${end}${x.namespace === undefined ? "" : ` -n ${quoted(x.namespace)}`}`,
     ];
   const { namespace, group, name } = x.service;
   return x.chosen
     .slice(0, commandsMax)
     .map(
-      y => `nacre overrides ${quoted(name)} --clear ${addressOf(y)}${optionsFor(namespace, group)}`,
+      y =>
+        `nacre overrides ${quoted(name)} --clear ${addressOf(y)}${end}${optionsFor(namespace, group)}`,
     );
 }

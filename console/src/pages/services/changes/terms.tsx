@@ -1,11 +1,10 @@
 /** Why, and for how long: each change of instances can have both. */
 import { Choice, quoted } from "../../../parts/basics";
-import { sentence, t } from "../../../words/language";
-import { aboutChange } from "../answer";
-import type { Instance } from "../answers";
-import { addressOf } from "../names";
-import type { Wish } from "./overrides";
-import { keepsTerms } from "./subject";
+import { phrase, plural, t } from "../../../words/language";
+import { partInWords } from "../override-part";
+import { replacedBy, type Wish } from "./overrides";
+import { labelOf } from "./report";
+import type { Subject } from "./subject";
 
 export interface Terms {
   reason: string;
@@ -26,7 +25,7 @@ export const optionsOf = ({ reason, span }: Terms): string =>
     .filter(Boolean)
     .join(" ");
 
-function TermFields({ value, onChange }: { value: Terms; onChange: (x: Terms) => void }) {
+export function TermFields({ value, onChange }: { value: Terms; onChange: (x: Terms) => void }) {
   return (
     <>
       <label class="wide">
@@ -55,61 +54,25 @@ function TermFields({ value, onChange }: { value: Terms; onChange: (x: Terms) =>
   );
 }
 
-const shownMax = 3;
+const shownMax = 5;
 
-/** An instance has one reason and one end for all its changes: says which ones get new ones. */
-function EarlierChanges({ of: instances }: { of: Instance[] }) {
-  const changed = instances.filter(x => x.override);
+/** The parts of overrides that a wish replaces or ends. */
+export function Replaced({ subject, wish }: { subject: Subject; wish: Wish }) {
+  const changed = subject.chosen.filter(x => replacedBy(wish, x).length > 0);
   if (changed.length === 0) return null;
   return (
-    <div class="person">
-      {changed.slice(0, shownMax).map(x => (
-        <p key={x.instance}>
-          <EarlierChange of={x} />
-        </p>
-      ))}
-      <p>{t("The new reason and duration apply to the whole override.")}</p>
+    <div class="long-name">
+      <p class="soft">{t("This affects these existing overrides:")}</p>
+      <ul class="person">
+        {changed.slice(0, shownMax).map(x => (
+          <li key={labelOf(subject, x)}>
+            {labelOf(subject, x)}: {replacedBy(wish, x).map(partInWords).join(", ")}
+          </li>
+        ))}
+        {changed.length > shownMax && (
+          <li>{phrase("and {0}", plural(changed.length - shownMax, "more instance"))}</li>
+        )}
+      </ul>
     </div>
-  );
-}
-
-export function EarlierChange({ of: x }: { of: Instance }) {
-  const { enabled, weight } = x.override!;
-  const hasWeight = enabled || weight !== x.reported.weight;
-  const what = [!enabled && t("is offline"), hasWeight && sentence("has weight {0}", weight)]
-    .filter(Boolean)
-    .join(", ");
-  return <>{aboutChange(addressOf(x), what, x.override!)}</>;
-}
-
-/** The fields for reason and duration, and what they mean for existing overrides. */
-export function TermsPart({
-  chosen,
-  wish,
-  value,
-  onChange,
-}: {
-  chosen: Instance[];
-  wish: Wish;
-  value: Terms;
-  onChange: (x: Terms) => void;
-}) {
-  const others = chosen.filter(x => !keepsTerms(x, wish));
-  const keepsStatus = wish.enabled === undefined;
-  return (
-    <>
-      {keepsStatus && others.length < chosen.length && (
-        <p class="person">{t("Offline instances stay offline, with their reason and duration.")}</p>
-      )}
-      {keepsStatus && others.length > 0 && (
-        <p class="soft">
-          {t(
-            "As in Nacos, an override also fixes the status and the weight. The application can't change them until you clear it.",
-          )}
-        </p>
-      )}
-      <EarlierChanges of={others} />
-      {others.length > 0 && <TermFields value={value} onChange={onChange} />}
-    </>
   );
 }

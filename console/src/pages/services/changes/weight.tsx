@@ -2,13 +2,13 @@
 import { useState } from "preact/hooks";
 import { Command } from "../../../parts/basics";
 import { Ask } from "../../../parts/dialog";
-import { number, phrase, plural, sentence, t } from "../../../words/language";
+import { number, phrase, sentence, t } from "../../../words/language";
 import type { Instance } from "../answers";
-import { addressOf, keyOf } from "../names";
+import { keyOf } from "../names";
 import { Effects, usePreview } from "./effects";
-import { applyAndReport } from "./report";
-import { commandsFor, type Chosen } from "./subject";
-import { optionsOf, TermsPart, usualTerms, wishOf } from "./terms";
+import { useChange } from "./report";
+import { commandsFor, nameOf, type Chosen } from "./subject";
+import { optionsOf, Replaced, TermFields, usualTerms, wishOf } from "./terms";
 
 /** The share of the requests that the chosen instances would get. Undefined if not all are known. */
 function shareOf({ chosen, all, found }: Chosen, weight: number): number | undefined {
@@ -30,7 +30,8 @@ const parse = (text: string): number | undefined => {
 
 export const weightOf = (x: Instance): number => (x.override ?? x.reported).weight;
 
-export function WeightDialog({ subject, onDone }: { subject: Chosen; onDone?: () => void }) {
+export function WeightDialog(props: { subject: Chosen; onDone?: () => void }) {
+  const { subject, rebase, apply } = useChange(props.subject, props.onDone);
   const { chosen } = subject;
   const [text, write] = useState(String(weightOf(chosen[0]!)));
   const current = [...new Set(chosen.map(weightOf))];
@@ -44,17 +45,11 @@ export function WeightDialog({ subject, onDone }: { subject: Chosen; onDone?: ()
   const share = weight === undefined ? undefined : shareOf(subject, weight);
   return (
     <Ask
-      title={sentence(
-        "Set weight of {0}",
-        chosen.length === 1 ? addressOf(chosen[0]!) : plural(chosen.length, "instance"),
-      )}
+      title={sentence("Set weight of {0}", nameOf(subject))}
       confirm={t("Set weight")}
       isReady={!!wish && !!preview.effects}
-      act={async () => {
-        await preview.verify();
-        await applyAndReport(subject, wish!);
-        onDone?.();
-      }}
+      rebase={rebase}
+      act={() => preview.verify().then(() => apply(wish!))}
     >
       <label class="wide">
         {t("Weight")}
@@ -84,7 +79,8 @@ export function WeightDialog({ subject, onDone }: { subject: Chosen; onDone?: ()
         </p>
       )}
       <Effects subject={subject} preview={preview} />
-      <TermsPart chosen={chosen} wish={{}} value={terms} onChange={setTerms} />
+      <Replaced subject={subject} wish={{ weight: 0 }} />
+      <TermFields value={terms} onChange={setTerms} />
       {commandsFor(subject, "weight", `${weight ?? "…"} ${optionsOf(terms)}`.trim()).map((x, i) => (
         <Command key={i} text={x} />
       ))}

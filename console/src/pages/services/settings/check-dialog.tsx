@@ -1,14 +1,14 @@
 /** Changes how the node checks the persistent instances of a cluster. */
-import { useState } from "preact/hooks";
 import { useMe } from "../../../api/me";
-import { change, type Fields } from "../../../api/node";
+import type { Fields } from "../../../api/node";
 import { Choice, Command } from "../../../parts/basics";
 import { Ask, say } from "../../../parts/dialog";
+import { useTyped } from "../../../parts/rebase";
 import { sentence, t } from "../../../words/language";
-import type { Cluster, HealthCheck } from "../answers";
+import type { Cluster, HealthCheck, ServiceDetails } from "../answers";
 import { curl } from "../curl";
 import { fieldsOf, type ServiceId } from "../names";
-import { requireSettings } from "./stored";
+import { store, useSettings } from "./stored";
 
 type Kind = "TCP" | "HTTP" | "MYSQL" | "NONE";
 
@@ -22,8 +22,6 @@ const fieldsFor = (service: ServiceId, x: Cluster): Fields => ({
   healthChecker: JSON.stringify(x.healthChecker),
   metadata: JSON.stringify(x.metadata),
 });
-
-const store = (service: ServiceId, x: Cluster) => change("PUT", path, fieldsFor(service, x));
 
 /** What each kind of check does. */
 function aboutKind(kind: Kind): string {
@@ -53,17 +51,12 @@ function checkerOf(kind: Kind, x: HealthCheck): HealthCheck {
   return { type: kind };
 }
 
-export function CheckDialog({
-  service,
-  cluster,
-  onDone,
-}: {
-  service: ServiceId;
-  cluster: Cluster;
-  onDone: () => void;
-}) {
+export function CheckDialog(props: { service: ServiceId; details: ServiceDetails; of: Cluster }) {
+  const { service } = props;
   const me = useMe();
-  const [draft, edit] = useState(cluster);
+  const [details, rebase] = useSettings(service, props.details);
+  const cluster = details.clusterMap[props.of.clusterName] ?? props.of;
+  const [draft, edit] = useTyped(cluster);
   const kind = draft.healthChecker.type as Kind;
   const next = { ...draft, healthChecker: checkerOf(kind, draft.healthChecker) };
   const setChecker = (x: Partial<HealthCheck>) =>
@@ -75,17 +68,12 @@ export function CheckDialog({
     <Ask
       title={sentence("Edit health check of {0}", service.name)}
       confirm={t("Save")}
+      rebase={rebase}
       act={async () => {
-        await requireSettings(service, x => x.clusterMap[cluster.clusterName], cluster).finally(
-          onDone,
-        );
-        await store(service, next);
-        onDone();
-        const undo = async () => {
-          await store(service, cluster);
-          onDone();
-          say(sentence("{0}: previous settings restored", service.name));
-        };
+        const undo = await store(service, details, path, [
+          fieldsFor(service, cluster),
+          fieldsFor(service, next),
+        ]);
         say(sentence("{0}: health check changed", service.name), canUndo ? undo : undefined);
       }}
     >

@@ -1,15 +1,15 @@
 /** Creates a service before its first instance, to set its settings first. */
 import { useState } from "preact/hooks";
 import { may, useMe } from "../../../api/me";
-import { change, type Fields } from "../../../api/node";
+import type { Fields } from "../../../api/node";
+import { changeSeen, type Seen } from "../../../api/unchanged";
 import { go, toService } from "../../../frame/place";
 import { Choice, Command, State } from "../../../parts/basics";
 import { Ask, say } from "../../../parts/dialog";
 import { namespaceName } from "../../../parts/namespace";
 import { sentence, t } from "../../../words/language";
 import { curl } from "../curl";
-
-const path = "v3/admin/ns/service";
+import { servicePath as path } from "./stored";
 
 /** As the node checks it: no blanks, no Chinese characters, and no `@@`. */
 const namePattern = "(?!@)((?!@@)[^\\s\\u4E00-\\u9FA5])+";
@@ -31,13 +31,13 @@ export function CreateService({ namespace }: { namespace: string }) {
       title={sentence("Create a service in {0}", namespaceName(namespace))}
       confirm={t("Create")}
       isReady={!isRefused}
+      taken={t("A service with this name already exists.")}
       act={async () => {
-        await change("POST", path, fields);
+        const { after } = await changeSeen("POST", path, fields, { name, versions: [] });
         go(toService(namespace, group, name, "settings"));
-        say(sentence("Created {0}", name), async () => {
-          await change("DELETE", path, fields);
-          say(sentence("Deleted {0}", name));
-        });
+        const undo = (seen: Seen) =>
+          changeSeen("DELETE", path, fields, seen).then(() => say(sentence("Deleted {0}", name)));
+        say(sentence("Created {0}", name), after && (() => undo(after)));
       }}
     >
       <p class="soft">

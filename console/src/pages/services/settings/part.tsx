@@ -1,21 +1,22 @@
 /** The settings of a service: protection, health checks and metadata. */
-import { useRead } from "../../../api/live";
+import { useLive } from "../../../api/live";
 import { useMe } from "../../../api/me";
 import { Act } from "../../../parts/act";
 import { openDialog } from "../../../parts/dialog";
 import { Waiting } from "../../../parts/waiting";
 import { phrase, sentence, t } from "../../../words/language";
 import type { Cluster, Metadata, ServiceDetails, Why } from "../answers";
-import { fieldsOf, type ServiceId } from "../names";
+import type { ServiceId } from "../names";
 import { mayChange } from "../rights";
 import { CheckDialog } from "./check-dialog";
 import { RemoveService } from "./remove-service";
 import { SettingsDialog } from "./settings-dialog";
+import { detailsFields, servicePath } from "./stored";
 
 export function SettingsPart({ service, why }: { service: ServiceId; why: Why }) {
   const me = useMe();
-  const details = useRead<ServiceDetails>("v3/admin/ns/service", fieldsOf(service));
-  const { answer, refusal, again } = details;
+  const details = useLive<ServiceDetails>(servicePath, detailsFields(service));
+  const { answer, refusal } = details;
   if (refusal && why.services.length === 0)
     return <p>{t("This service doesn't currently exist, so it has no settings.")}</p>;
   if (!answer) return <Waiting of={details} />;
@@ -32,7 +33,7 @@ export function SettingsPart({ service, why }: { service: ServiceId; why: Why })
         </dd>
         <dt>{t("Health check")}</dt>
         <dd>
-          <HealthChecks service={service} details={answer} canChange={canChange} onChange={again} />
+          <HealthChecks service={service} details={answer} canChange={canChange} />
         </dd>
         <dt>{t("Metadata")}</dt>
         <dd>
@@ -51,9 +52,7 @@ export function SettingsPart({ service, why }: { service: ServiceId; why: Why })
         <div class="row">
           <Act
             onClick={() =>
-              openDialog(
-                <SettingsDialog service={service} details={answer} why={why} onDone={again} />,
-              )
+              openDialog(<SettingsDialog service={service} details={answer} why={why} />)
             }
           >
             {t("Edit…")}
@@ -104,12 +103,10 @@ function HealthChecks({
   service,
   details,
   canChange,
-  onChange,
 }: {
   service: ServiceId;
   details: ServiceDetails;
   canChange: boolean;
-  onChange: () => void;
 }) {
   const clusters = Object.values(details.clusterMap);
   if (details.ephemeral)
@@ -138,9 +135,7 @@ function HealthChecks({
           {canChange && (
             <Act
               kind="tiny"
-              onClick={() =>
-                openDialog(<CheckDialog service={service} cluster={x} onDone={onChange} />)
-              }
+              onClick={() => openDialog(<CheckDialog service={service} details={details} of={x} />)}
             >
               {t("Edit…")}
             </Act>

@@ -1,6 +1,6 @@
 /** Removes a service without instances. */
 import { useMe } from "../../../api/me";
-import { change } from "../../../api/node";
+import { changeSeen } from "../../../api/unchanged";
 import { go, to } from "../../../frame/place";
 import { Command } from "../../../parts/basics";
 import { Ask, say } from "../../../parts/dialog";
@@ -9,29 +9,24 @@ import type { ServiceDetails } from "../answers";
 import { curl } from "../curl";
 import { fieldsOf, type ServiceId } from "../names";
 import { settingFields } from "./settings-dialog";
+import { servicePath as path, useSettings } from "./stored";
 
-const path = "v3/admin/ns/service";
-
-export function RemoveService({
-  service,
-  details,
-}: {
-  service: ServiceId;
-  details: ServiceDetails;
-}) {
+export function RemoveService(props: { service: ServiceId; details: ServiceDetails }) {
+  const { service } = props;
+  const [details, rebase] = useSettings(service, props.details);
   const me = useMe();
   return (
     <Ask
       title={sentence("Delete service {0}?", service.name)}
       confirm={t("Delete")}
+      rebase={rebase}
       act={async () => {
-        await change("DELETE", path, fieldsOf(service));
+        const seen = { name: service.name, versions: [details.version] };
+        await changeSeen("DELETE", path, fieldsOf(service), seen);
         go(to("services", "", { ns: service.namespace }));
         say(sentence("Deleted {0}", service.name), async () => {
-          await change("POST", path, {
-            ...settingFields(service, details),
-            ephemeral: details.ephemeral,
-          });
+          const fields = { ...settingFields(service, details), ephemeral: details.ephemeral };
+          await changeSeen("POST", path, fields, { ...seen, versions: [] });
           say(sentence("Created {0}", service.name));
         });
       }}

@@ -1,19 +1,17 @@
 /** Changes the protection threshold and the metadata of a service. */
-import { useState } from "preact/hooks";
 import { useMe } from "../../../api/me";
-import { change, type Fields } from "../../../api/node";
+import type { Fields } from "../../../api/node";
 import { Command, State } from "../../../parts/basics";
 import { Ask, say } from "../../../parts/dialog";
+import { useTyped } from "../../../parts/rebase";
 import { sentence, t } from "../../../words/language";
 import type { ServiceDetails, Why } from "../answers";
 import { curl } from "../curl";
 import { fieldsOf, type ServiceId } from "../names";
-import { metadataOf, Pairs, pairsOf, repeatedKey, type Pair } from "../pairs";
-import { requireSettings } from "./stored";
+import { metadataOf, Pairs, pairsOf, repeatedKey, usePairs } from "../pairs";
+import { servicePath as path, store, useSettings } from "./stored";
 
 type Settings = Pick<ServiceDetails, "protectThreshold" | "metadata" | "selector">;
-
-const path = "v3/admin/ns/service";
 
 /** The request replaces all settings. Nacos decodes the selector twice. */
 export const settingFields = (service: ServiceId, x: Settings): Fields => ({
@@ -22,8 +20,6 @@ export const settingFields = (service: ServiceId, x: Settings): Fields => ({
   metadata: JSON.stringify(x.metadata),
   selector: x.selector.type === "none" ? undefined : encodeURIComponent(JSON.stringify(x.selector)),
 });
-
-const store = (service: ServiceId, x: Settings) => change("PUT", path, settingFields(service, x));
 
 /** The smallest number of healthy instances with which callers get only these. */
 function neededOf(threshold: number, all: number): number {
@@ -49,20 +45,12 @@ const parse = (text: string): number | undefined => {
   return text.trim() && value >= 0 && value <= 1 ? value : undefined;
 };
 
-export function SettingsDialog({
-  service,
-  details,
-  why,
-  onDone,
-}: {
-  service: ServiceId;
-  details: ServiceDetails;
-  why: Why;
-  onDone: () => void;
-}) {
+export function SettingsDialog(props: { service: ServiceId; details: ServiceDetails; why: Why }) {
+  const { service, why } = props;
   const me = useMe();
-  const [text, write] = useState(String(details.protectThreshold));
-  const [pairs, setPairs] = useState<Pair[]>(() => pairsOf(details.metadata));
+  const [details, rebase] = useSettings(service, props.details);
+  const [text, write] = useTyped(String(details.protectThreshold));
+  const [pairs, setPairs] = usePairs(pairsOf(details.metadata));
   const threshold = parse(text);
   const repeated = repeatedKey(pairs);
   const next = {
@@ -76,19 +64,13 @@ export function SettingsDialog({
       title={sentence("Edit settings of {0}", service.name)}
       confirm={t("Save")}
       isReady={threshold !== undefined && !repeated}
+      rebase={rebase}
       act={async () => {
-        await requireSettings(
-          service,
-          x => settingFields(service, x),
+        const undo = await store(service, details, path, [
           settingFields(service, details),
-        ).finally(onDone);
-        await store(service, next);
-        onDone();
-        say(sentence("{0}: settings changed", service.name), async () => {
-          await store(service, details);
-          onDone();
-          say(sentence("{0}: previous settings restored", service.name));
-        });
+          settingFields(service, next),
+        ]);
+        say(sentence("{0}: settings changed", service.name), undo);
       }}
     >
       <label class="wide">
