@@ -31,7 +31,8 @@ SHORT = ("page ", "an instance is taken offline", "a change is published to all 
          "skills: files", "charts: ", "administrator: ")
 CHANGES = ("instances", "services", "configurations", "syntax", "rollouts")
 ADMINS_CHANGES = ("cluster", "bridges")
-DAILY_USE = ("conflicts", "rivals", "ai", "ai-resources", "review", "access", "rights", "doubts", "reference")
+DAILY_USE = ("colleagues", "conflicts", "rivals", "ai", "ai-resources", "review", "access", "rights", "doubts",
+             "reference", "config-versions")
 
 
 def start_site(nodes, has_logins, more_services=0, settings=()):
