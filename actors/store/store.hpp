@@ -337,8 +337,6 @@ private:
   /// Addresses that got a hello since their link opened.
   std::set<std::string> greeted;
   steady_time offer_sent = never;
-  /// Since when all listed members are reachable, while this node has no group.
-  steady_time all_heard_since = steady_time::max();
   steady_time import_proposed = never;
   /// The address of a node with a copy of this node's data folder, and when it last sent a hello.
   std::string twin;

@@ -208,7 +208,7 @@ std::vector<std::string> store_members::silent(steady_time now) const {
 }
 
 std::optional<raft::membership> store_members::founding(raft::member_id own, steady_time now,
-                                                        std::uint64_t seed, bool goes_first) const {
+                                                        std::uint64_t seed) const {
   if (!holders_.empty() || any_has_leader(now))
     return std::nullopt; // a group exists already
   if (!hears_all(now) && holds(store_rule::found_only_with_all))
@@ -223,7 +223,7 @@ std::optional<raft::membership> store_members::founding(raft::member_id own, ste
       return std::nullopt; // that group may be about to elect a leader
     founders[address] = x.id;
   }
-  if (founders.size() <= listed_.size() / 2 || (founders.begin()->first != self_ && !goes_first))
+  if (founders.size() <= listed_.size() / 2 || founders.begin()->first != self_)
     return std::nullopt;
   raft::membership members;
   for (auto& address : listed_) {

@@ -127,9 +127,8 @@ public:
   /// placeholder ids, so that a majority is always a majority of the list. Call this regularly
   /// while this node belongs to no group.
   /// @param seed the placeholder ids are derived from it
-  /// @param goes_first this node offers it even if it isn't the first in the list
-  std::optional<raft::membership> founding(raft::member_id own, steady_time now, std::uint64_t seed,
-                                           bool goes_first = false) const;
+  std::optional<raft::membership> founding(raft::member_id own, steady_time now,
+                                           std::uint64_t seed) const;
 
   /// The address of a store whose group this node should join, giving up its own group without
   /// data. A group with data wins, then the one with more members, then the lower number. Empty if

@@ -192,11 +192,7 @@ void store_state::begin_a_group() {
   if (!core && context->store.only_joins)
     return;
   if (!core) {
-    // The first node founds no group if it lacks the import that its settings ask for.
-    all_heard_since = members->hears_all(now) ? std::min(all_heard_since, now) : steady_time::max();
-    bool goes_first =
-      context->store.expects_import && all_heard_since <= now - store_members::hello_term;
-    if (auto voters = members->founding(identity.self, now, random(), goes_first)) {
+    if (auto voters = members->founding(identity.self, now, random())) {
       auto group = random_id();
       logs::store.info("store-group-created {} with {} members", group, voters->voters.size());
       found(group, std::move(*voters));

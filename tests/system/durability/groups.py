@@ -143,16 +143,6 @@ def test_new_nodes_with_database_settings_found_no_group_until_they_have_a_dump(
     await_contents(nodes, {"app": "v1"})
 
 
-def test_new_nodes_with_database_settings_found_a_group_if_only_the_last_has_a_dump(site):
-    *others, last = nodes = sorted(site.cluster(), key=lambda x: x.address)
-    start(*others, settings=DATABASE)
-    last.launch(settings=settings_with_dump(site))
-    answers = await_answer(lambda: [x.read("app")[0] for x in others], lambda x: x != [503, 503],
-                           "another node serves configurations", pause_s=0.005)
-    check(404 not in answers, f"the first answers of the nodes without a dump: {answers}")
-    await_contents(nodes, {"app": "v1"})
-
-
 def test_new_node_with_database_settings_joins(site):
     a, b, c = site.cluster()
     start(a, b, c)
