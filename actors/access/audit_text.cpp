@@ -22,8 +22,9 @@ constexpr std::string_view written[] = {
   "namespaceId", "groupName", "serviceName", "clusterName", "cluster", "ip", "port", "ephemeral",
   "weight", "enabled", "enable", "healthy", "valid", "protectThreshold", "checkPort",
   "useInstancePort4Check", "instances", "service", "instance", "everywhere", "for", "reason",
+  "part", "release",
   // Configurations. Contents are missing too.
-  "dataId", "group", "tenant", "tag", "grayName", "type", "ids", "policy", "addresses",
+  "dataId", "group", "tenant", "tag", "grayName", "type", "ids", "policy", "addresses", "change",
   // MCP servers and agents
   "mcpName", "mcpId", "agentName", "version", "serverSpecification", "agentCard",
   // Prompts, skills and AgentSpecs
@@ -35,7 +36,7 @@ constexpr std::string_view written[] = {
   // Sites
   "name", "services", "networks", "dubbo", "order", "min", "home",
   // Users, roles and permissions
-  "username", "role", "resource", "action",
+  "username", "role", "resource", "action", "addUsers", "removeUsers", "grant", "revoke",
   // Settings of the node and the cluster
   "entry", "value", "debug", "logName", "logLevel", "command", "member", "to", "connectionId",
   "redirectAddress", "count", "reset", "id", "loaderFactor", "force", "subject", "level", "node"};
