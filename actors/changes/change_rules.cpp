@@ -49,7 +49,8 @@ public:
     auto view = find(x.service);
     if (view && view->listed
         && view->kind != service_kind::undecided) // or only other sites have it
-      return {ec::service_exists, service_exists_text(x.service.view().grouped_name())};
+      return {request_.if_version.empty() ? ec::service_exists : ec::version_conflict,
+              service_exists_text(x.service.view().grouped_name())};
     if (!view && has_all_services())
       return services_limit_reached(node_);
     return check_metadata(x.service, x.metadata);

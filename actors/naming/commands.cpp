@@ -5,10 +5,12 @@ namespace nacre::naming {
 using replicated::name_of;
 
 void register_instance(const node_context& node, service_ref service, instance what,
-                       change_cause cause, ticket_ptr answer) {
+                       change_cause cause, ticket_ptr answer, std::string if_version) {
   if (!what.ephemeral)
-    return send_change(node, {replicated::put_instance{name_of(*service), std::move(what)},
-                              cause.by.str(), std::move(answer)});
+    return send_change(node, {.what = replicated::put_instance{name_of(*service), std::move(what)},
+                              .by = cause.by.str(),
+                              .answer = std::move(answer),
+                              .if_version = std::move(if_version)});
   client_id client{what.ip, what.port, client_kind::ephemeral};
   auto shard = node.shard(client);
   caf::anon_send(shard,
@@ -17,11 +19,13 @@ void register_instance(const node_context& node, service_ref service, instance w
 }
 
 void deregister_instance(const node_context& node, service_ref service, const instance& what,
-                         change_cause cause, ticket_ptr answer) {
+                         change_cause cause, ticket_ptr answer, std::string if_version) {
   if (!what.ephemeral)
-    return send_change(node,
-                       {replicated::remove_instance{name_of(*service), what.ip.str(), what.port},
-                        cause.by.str(), std::move(answer)});
+    return send_change(
+      node, {.what = replicated::remove_instance{name_of(*service), what.ip.str(), what.port},
+             .by = cause.by.str(),
+             .answer = std::move(answer),
+             .if_version = std::move(if_version)});
   client_id client{what.ip, what.port, client_kind::ephemeral};
   auto shard = node.shard(client);
   caf::anon_send(shard, nacre::deregister_instance{std::move(service), std::move(client),

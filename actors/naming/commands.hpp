@@ -10,12 +10,13 @@
 namespace nacre::naming {
 
 /// Registers or updates an instance. Its address identifies the client.
+/// @param if_version as in `propose`, for a persistent instance
 void register_instance(const node_context& node, service_ref service, instance what,
-                       change_cause cause, ticket_ptr answer);
+                       change_cause cause, ticket_ptr answer, std::string if_version = {});
 
 /// Removes the instance with the address of `what`.
 void deregister_instance(const node_context& node, service_ref service, const instance& what,
-                         change_cause cause, ticket_ptr answer);
+                         change_cause cause, ticket_ptr answer, std::string if_version = {});
 
 /// Renews the lease of a client after a heartbeat.
 /// @param later creates the ticket from the result. Called only if the instance was unhealthy, so

@@ -35,6 +35,7 @@ public:
   }
 
   void add(const configs::publish& x) { add_config(x.key, x.gray == rollout_name ? "" : x.gray); }
+  void add(const configs::finish_rollout& x) { add_config(x.key, {}); }
   void add(const configs::remove& x) { add_config(x.key, x.gray, x.gray.empty()); }
 
   void add(const any_of_types<reviews::put_policy, reviews::remove_policy> auto& x) {

@@ -98,7 +98,9 @@ struct named_rollout {
 
   std::optional<reply> send(const http_call& c, configs::change step) const {
     send_change(c, std::move(step), c.later([text = std::to_string(id)](const outcome& result) {
-      return rollout_reply(result, text);
+      // Only with `ifVersion`, for an undo.
+      bool has_change = result.ok() && !result.version.empty() && !result.text.empty();
+      return rollout_reply(result, has_change ? text + ",\"change\":" + result.text : text);
     }));
     return std::nullopt;
   }

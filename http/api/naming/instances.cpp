@@ -27,8 +27,9 @@ std::optional<reply> register_instance_call(http_call& c) {
   if (form.what.ephemeral)
     c.audit = audited::refusals;
   change_cause cause{change_reason::request, c.caller_unless(form.what.ip)};
+  auto seen = form.what.ephemeral ? std::string() : c.if_version();
   naming::register_instance(c.context(), std::move(form.service), std::move(form.what),
-                            std::move(cause), c.later_done());
+                            std::move(cause), c.later_done(), std::move(seen));
   return std::nullopt;
 }
 
@@ -57,9 +58,10 @@ std::optional<reply> deregister_instance_call(http_call& c) {
   find_kind(c, form);
   if (form.what.ephemeral)
     c.audit = audited::refusals;
+  auto seen = form.what.ephemeral ? std::string() : c.if_version();
   naming::deregister_instance(c.context(), std::move(form.service), form.what,
                               {change_reason::request, c.caller_unless(form.what.ip)},
-                              c.later_done());
+                              c.later_done(), std::move(seen));
   return std::nullopt;
 }
 

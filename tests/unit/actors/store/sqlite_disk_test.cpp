@@ -433,7 +433,7 @@ TEST_CASE("a failed restore leaves no store behind") {
   CHECK_FALSE(fs::exists(path("other")));
 }
 
-TEST_CASE("a restore fails the scheduled drafts that are scheduled, and no others") {
+TEST_CASE("a restore fails the scheduled drafts, and no others") {
   using stage = config_draft::stage;
   std::vector<replicated::command> commands;
   replicated_state state;
