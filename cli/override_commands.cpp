@@ -97,12 +97,32 @@ bool stops_calls(const fields& parameters) {
   });
 }
 
+/// A node of 0.2.0 would replace or clear the offline entry of another caller.
+void refuse_to_take_over(call& c, const json_value& preview) {
+  for (auto& service : preview["services"].elements()) {
+    if (integer(service["setAt"]) == 0)
+      continue;
+    json_answer list(c.node().get(overrides_path, {{"namespaceId", cell(service["namespaceId"])},
+                                                   {"service", cell(service["service"])},
+                                                   {"limit", "10000"}}));
+    for (auto& x : list.root()["overrides"].elements())
+      if (!x["parts"] && x["enabled"].boolean() == false && x["reason"].string() != c["--reason"]
+          && std::ranges::count(service["instances"].elements(), cell(x["instance"]), cell) > 0)
+        throw failure("this has to wait until all nodes are upgraded: "
+                      + printable(cell(x["instance"])) + " is offline for another reason");
+  }
+}
+
 /// Looks at the effect first, and asks if no instance or no end would be left.
 /// @param json set to the node's latest answer, also if this fails later
 void apply_change(call& c, const std::string& method, const fields& parameters, std::string& json) {
   if (!c.has("--yes") || c.has("--wait"))
     json = preview_of(c, method, parameters);
   json_answer expected(json);
+  auto has = [&](fields::value_type x) { return std::ranges::count(parameters, x) > 0; };
+  if (!c.has("--yes") && !c.has("--release")
+      && (has({"enabled", "false"}) || has({"part", "offline"})))
+    refuse_to_take_over(c, expected.root());
   if (!c.has("--yes")) {
     confirm_emptied_services(expected.root());
     if (auto end = removed_end(expected.root()); end != 0)
@@ -235,8 +255,7 @@ void add_override_commands(command_table& table) {
      "A reason that other operators see. An instance has one offline entry for each reason."},
     {"--for", "TIME",
      "How long, such as 90s, 15m, 2h or 7d. Without a unit, seconds. Default: until it is changed, "
-     "or "
-     "the instance has been gone for a minute, or for a day if it is offline."},
+     "or the instance has been gone for a minute, or for a day if it is offline."},
     {"--cluster", "NAME", "Only instances of this cluster of the service."},
     yes,
   };

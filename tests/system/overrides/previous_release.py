@@ -167,3 +167,13 @@ def test_the_deployment_of_an_instance_in_maintenance_waits_for_the_last_upgrade
     first.launch(same_data=True)
     wait_for(lambda: not first.runs(), "the previous release refuses the data folder")
     check_equal(first.process.returncode, 1, "its exit status")
+
+
+def test_a_new_command_takes_over_no_entry_at_an_older_member(site):
+    old = with_command(mixed_cluster(site, ephemeral="false")[-1], site.run.nacre)
+    site.command("offline", "--reason", "new disk")
+    before = summaries(old)
+    for words in (["offline", SERVICE, SECOND], ["overrides", "--clear", SECOND]):
+        command = Command(old, *words, "--reason", "deployment")
+        wait_for(lambda: command.process.poll() is not None, "the command ends")
+        check_equal(summaries(old), before, f"the overrides after {command}")
