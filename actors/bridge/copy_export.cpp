@@ -288,6 +288,7 @@ void copy_export::send(const service_ref& service, std::size_t number, exported&
   }
   bool must_repeat = std::exchange(part.is_doubted, false) && !next.empty();
   if (changed.empty() && next.size() == part.confirmed.size() && !must_repeat) {
+    part.changed_since = never;
     while (!x.parts.empty() && x.parts.back().wanted.empty() && x.parts.back().confirmed.empty()
            && !x.parts.back().is_planned && !x.parts.back().is_sending)
       x.parts.pop_back();
@@ -379,7 +380,7 @@ std::size_t copy_export::waiting() const {
   std::size_t count = 0;
   for (auto& [service, x] : services_)
     for (auto& part : x.parts)
-      count += part.is_planned || part.is_sending ? 1 : 0;
+      count += part.is_planned || part.is_sending || part.changed_since != never ? 1 : 0;
   return count;
 }
 

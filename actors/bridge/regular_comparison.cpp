@@ -45,10 +45,15 @@ void regular_comparison::take(const nacos_catalog& found, steady_time started) {
     next_ = std::min(next_, now + difference_lasts);
     return;
   }
-  auto suspected = compare_sides(node_, found.services);
+  std::map<side_difference, steady_time> suspected;
   differences_.clear();
-  std::set_intersection(suspected.begin(), suspected.end(), suspected_.begin(), suspected_.end(),
-                        std::back_inserter(differences_));
+  for (auto& x : compare_sides(node_, found.services)) {
+    auto known = suspected_.find(x);
+    auto since = known == suspected_.end() ? now : known->second;
+    if (now - since >= difference_lasts)
+      differences_.push_back(x);
+    suspected.emplace(std::move(x), since);
+  }
   bool is_unsure = differences_.size() != suspected.size(); // some may only be on their way
   auto pause = pause_.after(now - started);
   next_ = std::min(next_, now + (is_unsure ? difference_lasts : pause));

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -54,8 +55,8 @@ private:
   std::string problem_;
   /// When the last complete comparison started, or `never`.
   steady_time compared_ = never;
-  /// The differences of the last comparison. Only those that the one before had too are reported.
-  std::vector<side_difference> suspected_;
+  /// The differences of the last comparison. Each is reported once it has lasted for a while.
+  std::map<side_difference, steady_time> suspected_;
   std::vector<side_difference> differences_;
   std::size_t instances_in_nacos_ = 0;
 };
