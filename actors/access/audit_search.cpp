@@ -113,12 +113,9 @@ private:
   std::optional<std::int64_t> at_ms_;
 };
 
-bool matches(const json_value& entry, const audit_search& wanted) {
-  auto text = [&](std::string_view key) { return entry[key].string().value_or(""); };
-  auto is = [](std::string_view value, const std::string& x) { return x.empty() || value == x; };
-  return is(text("user"), wanted.user) && is(text("result"), wanted.result)
-         && (is(text("address"), wanted.address) || text("forwardedFor") == wanted.address)
-         && text("action").find(wanted.action) != std::string_view::npos;
+bool has_text(const json_value& x, std::string_view text) {
+  return find_ignore_case(x.string().value_or(""), text) != std::string_view::npos
+         || std::ranges::any_of(x.members(), [&](auto& one) { return has_text(one.second, text); });
 }
 
 class search {
@@ -134,7 +131,9 @@ public:
     if (at_ms < wanted_.from_ms)
       return false;
     searched_ += line.size();
-    if (found_ == wanted_.limit || searched_ > searched_bytes_max) {
+    // A request that continued within a millisecond would repeat its entries.
+    bool is_older = at_ms < std::exchange(last_ms_, at_ms);
+    if (is_older && (found_ >= wanted_.limit || searched_ > searched_bytes_max)) {
       continue_to_ = at_ms;
       return false;
     }
@@ -158,10 +157,21 @@ private:
   json_writer out_;
   std::size_t found_ = 0;
   std::size_t searched_ = 0;
+  std::int64_t last_ms_ = 0;
   std::optional<std::int64_t> continue_to_;
 };
 
 } // namespace
+
+bool matches(const json_value& entry, const audit_search& wanted) {
+  auto text = [&](std::string_view key) { return entry[key].string().value_or(""); };
+  auto is = [](std::string_view value, const std::string& x) { return x.empty() || value == x; };
+  return is(text("user"), wanted.user) && is(text("result"), wanted.result)
+         && (is(text("address"), wanted.address) || text("forwardedFor") == wanted.address)
+         && text("action").find(wanted.action) != std::string_view::npos
+         && (wanted.texts.empty()
+             || std::ranges::any_of(wanted.texts, [&](auto& x) { return has_text(entry, x); }));
+}
 
 std::string search_audit(const std::vector<std::filesystem::path>& files,
                          const audit_search& wanted,

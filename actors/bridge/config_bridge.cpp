@@ -84,6 +84,7 @@ void config_bridge_state::on(const describe_bridge& msg) {
   auto& x = *i->second.exchange;
   auto counts = x.count();
   json_writer out;
+  auto problems = x.problems();
   out.begin_object();
   if (x.compared() == never)
     out.null_field("ageMs");
@@ -94,9 +95,13 @@ void config_bridge_state::on(const describe_bridge& msg) {
     .field("waiting", counts.waiting)
     .field("removalsWaiting", x.held().size())
     .field("keptAfterFinish", x.kept().size())
-    .field("problem", x.problem())
+    .field("problem", problems.empty() ? "" : problems.front())
     .key("conflicts")
     .begin_array();
+  out.key("problems").begin_array();
+  for (auto& text : problems)
+    out.string(text);
+  out.end_array();
   for (auto& [key, conflict] : x.conflicts())
     out.begin_object()
       .field("namespaceId", key.namespace_id)

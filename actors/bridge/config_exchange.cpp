@@ -81,23 +81,25 @@ config_exchange::counts config_exchange::count() const {
   return all;
 }
 
-std::string config_exchange::problem() const {
+std::vector<std::string> config_exchange::problems() const {
   auto and_more = [](auto& all) {
     return all.size() > 1 ? " and " + std::to_string(all.size() - 1) + " more" : "";
   };
+  std::vector<std::string> all;
   if (!held().empty())
-    return held().begin()->first.text() + and_more(held()) + ": " + held().begin()->second
-           + ". The other side keeps them. Restore them, or remove them there too with nacre "
-             "bridge accept";
+    all.push_back(
+      held().begin()->first.text() + and_more(held()) + ": " + held().begin()->second
+      + ". The other side keeps them. Restore them, or remove them there too with nacre "
+        "bridge accept");
   if (auto why = problem_.empty() ? listening_.problem() : problem_; !why.empty())
-    return why;
+    all.push_back(std::move(why));
   if (!failed_.empty())
-    return failed_.begin()->first.text() + and_more(failed_)
-           + " can't be exchanged: " + failed_.begin()->second;
+    all.push_back(failed_.begin()->first.text() + and_more(failed_)
+                  + " can't be exchanged: " + failed_.begin()->second);
   if (!in_both_tenants_.empty())
-    return in_both_tenants_.begin()->text() + and_more(in_both_tenants_) + ": "
-           + std::string(nacos::in_both_tenants_text);
-  return {};
+    all.push_back(in_both_tenants_.begin()->text() + and_more(in_both_tenants_) + ": "
+                  + std::string(nacos::in_both_tenants_text));
+  return all;
 }
 
 void config_exchange::accept_removals() {

@@ -62,7 +62,7 @@ public:
   steady_time compared() const { return compared_; }
 
   /// Why not all configurations are exchanged. Empty if they are.
-  std::string problem() const;
+  std::vector<std::string> problems() const;
 
 private:
   struct known {

@@ -1,6 +1,8 @@
+#include <algorithm>
 #include <set>
 
 #include "actors/bridge/copy_client.hpp"
+#include "actors/bridge/moved_instances.hpp"
 #include "actors/bridge/page_text.hpp"
 #include "actors/bridge/survey.hpp"
 
@@ -94,6 +96,12 @@ private:
     for (auto& [server, why] : missing)
       out.begin_object().field("server", server).field("why", why).end_object();
     write_texts(out.end_array(), "unnamedMembers", members_.unnamed);
+    std::size_t only_there = 0;
+    for_each_copy(*node_, order_.link.name, [&](const service_ref& service, const instance& x) {
+      only_there += registered_in_nacre(*node_, *service, x.metadata_id()) ? 0 : 1;
+    });
+    out.field("onlyInNacos", only_there);
+    out.field("reachable", std::ranges::any_of(connections, [](auto& x) { return x.status != 0; }));
     finish(out);
   }
 

@@ -24,8 +24,9 @@ void notify_others(const node_context& context) {
       report_state(context, *peer);
 }
 
-std::string count_text(std::size_t count, std::string_view what) {
-  return std::to_string(count) + (count == 1 ? " client " : " clients ") + std::string(what);
+verdict_obstacle clients_that(std::string_view code, std::size_t count, std::string_view what) {
+  return {code, std::to_string(count) + (count == 1 ? " client " : " clients ") + std::string(what),
+          static_cast<std::int64_t>(count)};
 }
 
 /// A voter that can't write doesn't count for the majority, and may never get the data.
@@ -43,7 +44,7 @@ void add_missing_reports(drain_progress& progress, const node_context& context, 
     for (auto& x : view->members())
       if (x.address != view->self() && x.is_connected()
           && x.last_heard_us.value_or(never) < since + heartbeat_patience)
-        progress.awaited.push_back("a new report of " + x.address);
+        progress.add({"report", "a new report of " + x.address, 0, x.address});
 }
 
 void add_needs_of_group(drain_progress& progress, const node_context& context) {
@@ -51,10 +52,10 @@ void add_needs_of_group(drain_progress& progress, const node_context& context) {
   if (auto group = context.store.view.get())
     for (auto& x : group->incomplete_members)
       if (x.needs_this_node && !(why.empty() && is_dispensable(context, *group, x.address)))
-        progress.awaited.push_back(x.address + " to copy the replicated data");
+        progress.add({"data", x.address + " to copy the replicated data", 0, x.address});
   if (!why.empty()) {
     progress.blocked_by = "enough other voters to be a majority without this node (" + why + ')';
-    progress.awaited.push_back(progress.blocked_by);
+    progress.add({"majority", progress.blocked_by, 0, {}, why});
   }
 }
 
@@ -88,27 +89,26 @@ void stop_draining(node_context& context, std::string_view why) {
 
 drain_progress progress_of_drain(const node_context& context) {
   drain_progress progress;
-  auto& awaited = progress.awaited;
   auto now = context.clock.steady();
   auto since = context.draining_since.load();
   if (since == never)
     return progress;
   auto lasted = now - since;
   if (lasted < context.options.connections.drain_notice)
-    awaited.push_back("load balancers to notice that this node is not ready");
+    progress.add({"load-balancers", "load balancers to notice that this node is not ready"});
   if (!context.draining_is_forced) {
     add_missing_reports(progress, context, since);
     add_needs_of_group(progress, context);
   }
   if (nodes_for_clients(context).empty()) {
     if (!context.draining_is_forced)
-      awaited.push_back("another node that is ready to take clients");
+      progress.add({"no-other-node", "another node that is ready to take clients"});
     return progress;
   }
   // Without a majority, no other node may be able to lead.
   if (auto group = context.store.view.get();
       group && group->leads_here && why_others_cant_write(context).empty())
-    awaited.push_back("another node to lead the Raft group");
+    progress.add({"leader", "another node to lead the Raft group"});
   auto opened = context.clock.wall(since), present = context.clock.wall();
   // A client from the future was here before the clock was set back.
   auto has_returned = [&](wall_time connected) {
@@ -127,11 +127,12 @@ drain_progress progress_of_drain(const node_context& context) {
       ++(came_back ? returned : staying);
   }
   if (staying > 0)
-    awaited.push_back(count_text(staying, "to move to other nodes"));
+    progress.add(clients_that("clients", staying, "to move to other nodes"));
   if (returned > 0)
-    awaited.push_back(count_text(returned, "that came back"));
+    progress.add(clients_that("returned-clients", returned, "that came back"));
   if (registering_again > 0)
-    awaited.push_back(count_text(registering_again, "to register at their new nodes"));
+    progress.add(
+      clients_that("registering-clients", registering_again, "to register at their new nodes"));
   return progress;
 }
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "actors/node_context.hpp"
+#include "protocol/verdict_obstacle.hpp"
 
 /// Takes a node out of service, so that it can be stopped without interrupting calls. Any thread.
 namespace nacre {
@@ -22,6 +23,13 @@ struct drain_progress {
   std::vector<std::string> awaited;
   /// One of them that waiting may not solve: the other nodes can't write without this one.
   std::string blocked_by;
+  /// `awaited` with codes.
+  std::vector<verdict_obstacle> obstacles;
+
+  void add(verdict_obstacle x) {
+    awaited.push_back(x.text);
+    obstacles.push_back(std::move(x));
+  }
 };
 
 drain_progress progress_of_drain(const node_context& context);

@@ -6,6 +6,7 @@
 
 #include "actors/tables/access_table.hpp"
 #include "http/server/http_call.hpp"
+#include "http/server/peer_answer.hpp"
 #include "protocol/access/protection.hpp"
 #include "protocol/nacos/ai_request.hpp"
 
@@ -53,6 +54,8 @@ struct call_details {
   bool only_reads = false;
   /// The handler sees all acknowledged changes, as with `consistency=linearizable`.
   bool is_confirmed = false;
+  /// With `node=all`, the answer gets the field `joined` from the function that this returns.
+  answer_joiner (*join)(const http_call&) = nullptr;
   /// Header lines of all answers.
   std::string_view headers{};
   /// The path for the reference, with names instead of `*`.

@@ -1,9 +1,11 @@
 #pragma once
 
+#include <functional>
 #include <string>
 #include <vector>
 
 #include "protocol/text/json_reader.hpp"
+#include "protocol/text/json_writer.hpp"
 
 namespace nacre {
 
@@ -23,5 +25,8 @@ struct peer_answers {
   /// Without the members whose release can't answer.
   std::vector<missing_answer> missing;
 };
+
+/// Writes the fields of the conclusion from the answers of all nodes. Any thread.
+using answer_joiner = std::function<void(json_writer&, const peer_answers&)>;
 
 } // namespace nacre

@@ -1,6 +1,7 @@
 #include "http/server/relay.hpp"
 
 #include <algorithm>
+#include <deque>
 #include <utility>
 
 #include "http/server/router.hpp"
@@ -50,7 +51,8 @@ reply only_answer(const std::shared_ptr<const node_answers>& nodes) {
   return result;
 }
 
-reply all_answers(const node_answers& nodes) {
+/// @param join may be null
+std::string all_answers(const node_answers& nodes, const answer_joiner& join) {
   json_writer out;
   out.begin_object().key("nodes").begin_array();
   for (auto& x : nodes) {
@@ -61,8 +63,32 @@ reply all_answers(const node_answers& nodes) {
       out.field("error", x.missing);
     out.end_object();
   }
-  out.end_array().end_object();
-  return json_reply(out.take());
+  out.end_array();
+  if (join) {
+    join_answers(out.key("joined").begin_object(), nodes, join);
+    out.end_object();
+  }
+  return out.end_object().take();
+}
+
+void ask_all(http_call& c, read_query query, std::function<void(node_answers)> at_end) {
+  auto survey = std::make_shared<read_survey>(query, std::move(at_end));
+  auto self = c.own_address();
+  survey->expect(self);
+  c.routes->read(request_for_node(std::move(query)),
+                 [survey, self](read_answer x, milliseconds) { survey->take(self, std::move(x)); });
+  if (auto& cluster = c.context().cluster)
+    ask_peers(*cluster, cluster->peers.all(), survey);
+}
+
+std::optional<reply> relay_and_join(http_call& c) {
+  auto join = c.row->more.join(c);
+  auto answer =
+    c.later([](const outcome& x) { return x.ok() ? json_reply(x.text) : own_error(503, x.text); });
+  ask_all_in_queue(c, {}, answer, [join, answer](const node_answers& nodes) {
+    complete(answer, {ec::none, all_answers(nodes, join)});
+  });
+  return std::nullopt;
 }
 
 } // namespace
@@ -83,6 +109,8 @@ std::optional<reply> relay(http_call& c, std::string_view node) {
   if (is_read(c.request.method))
     c.audit = audited::refusals;
   bool wants_all = node == "all";
+  if (wants_all && c.row->more.join)
+    return relay_and_join(c);
   auto& cluster = c.context().cluster;
   auto peers = cluster ? cluster->peers.all() : std::vector<cluster_peer_ptr>();
   if (!wants_all) {
@@ -92,7 +120,7 @@ std::optional<reply> relay(http_call& c, std::string_view node) {
   }
   auto nodes = std::make_shared<node_answers>();
   auto answer = c.later([nodes, wants_all](const outcome&) {
-    return wants_all ? all_answers(*nodes) : only_answer(nodes);
+    return wants_all ? json_reply(all_answers(*nodes, nullptr)) : only_answer(nodes);
   });
   auto at_end = [nodes, answer](node_answers found) {
     *nodes = std::move(found);
@@ -106,14 +134,41 @@ std::optional<reply> relay(http_call& c, std::string_view node) {
 }
 
 void ask_all_nodes(http_call& c, std::function<void(node_answers)> at_end) {
+  ask_all(c, query_of(c), std::move(at_end));
+}
+
+void ask_all_in_queue(http_call& c, std::string_view path, const ticket_ptr& answer,
+                      std::function<void(const node_answers&)> at_end) {
   auto query = query_of(c);
-  auto survey = std::make_shared<read_survey>(query, std::move(at_end));
-  auto self = c.own_address();
-  survey->expect(self);
-  c.routes->read(request_for_node(std::move(query)),
-                 [survey, self](read_answer x, milliseconds) { survey->take(self, std::move(x)); });
-  if (auto& cluster = c.context().cluster)
-    ask_peers(*cluster, cluster->peers.all(), survey);
+  if (!path.empty())
+    query = {0, "GET", std::string(path), {}, std::move(query.caller)};
+  ask_all(c, std::move(query),
+          [env = c.env, ip = std::string(c.request.remote_ip), answer,
+           at_end = std::move(at_end)](node_answers found) {
+            auto job = [at_end, nodes = std::move(found)](const work_slot&) { at_end(nodes); };
+            if (auto taken = env.enqueue(queue_kind::scan, ip, 0, std::move(job)); !taken.ok())
+              complete(answer, std::move(taken));
+          });
+}
+
+void join_answers(json_writer& out, const node_answers& nodes, const answer_joiner& join) {
+  std::deque<json_answer> documents;
+  peer_answers found;
+  for (const auto& x : nodes) {
+    auto json = documents.emplace_back(x.answer.body).root();
+    if (x.missing.empty() && x.answer.status == 200 && json.is_object())
+      found.answered.push_back({x.node, json});
+    else
+      found.missing.push_back({x.node, !x.missing.empty()
+                                         ? x.missing
+                                         : json["error"].scalar_text().value_or(
+                                           "status " + std::to_string(x.answer.status))});
+  }
+  join(out, found);
+  out.key("missingNodes").begin_array();
+  for (const auto& x : found.missing)
+    out.begin_object().field("node", x.node).field("why", x.why).end_object();
+  out.end_array();
 }
 
 void answer_other_nodes(node_context& node, const router& routes) {

@@ -202,6 +202,11 @@ std::optional<bool> json_value::boolean() const {
   return value;
 }
 
+std::int64_t json_value::integer() const {
+  constexpr double exact_max = 1e15;
+  return static_cast<std::int64_t>(std::clamp(number().value_or(0), -exact_max, exact_max));
+}
+
 std::optional<std::string> json_value::scalar_text() const {
   auto x = json_impl::element(*this);
   if (!x || x->is_object() || x->is_array() || x->is_null())

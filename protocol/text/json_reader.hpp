@@ -31,6 +31,9 @@ public:
   /// Converts a string, number or boolean to text, as Jackson does for a `String` field. Returns
   /// nothing for other values.
   std::optional<std::string> scalar_text() const;
+  /// For reports of other nodes: empty or 0 if the value is missing or has another type.
+  std::string text() const { return std::string(string().value_or("")); }
+  std::int64_t integer() const;
 
   /// Returns the member `key` of an object. Without such a member, the result converts to false.
   json_value operator[](std::string_view key) const;

@@ -4,7 +4,10 @@
 
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
+#include "http/server/http_date.hpp"
+#include "protocol/text/counted.hpp"
 #include "protocol/text/text.hpp"
+#include "protocol/verdict_obstacle.hpp"
 
 namespace nacre {
 
@@ -125,11 +128,55 @@ std::optional<reply> list_callers(http_call& c) {
   return json_reply(out.end_array().end_object().take());
 }
 
+/// Why the list of a node may lack callers. Nothing if it is complete.
+std::optional<verdict_obstacle> gap_in(const peer_answer& x, bool is_of_user) {
+  if (!x.json["completeSince"].number())
+    return {{"no-administrator",
+             "it records callers only once there is an administrator. Run nacre password nacos", 0,
+             x.node}};
+  if (auto count = x.json["earlierConnections"].integer(); count > 0)
+    return {{"earlier-connections",
+             "it has " + counted(count, "connection")
+               + " from before it recorded, or before a permission was removed. Restart these "
+                 "applications, or drain the node and undo that",
+             count, x.node}};
+  if (auto count = x.json["unchecked"].integer(); is_of_user && count > 0)
+    return {
+      {"unchecked",
+       "it has " + counted(count, "caller")
+         + " with an unchecked password, and so with an unknown user. See nacre users callers",
+       count, x.node}};
+  if (auto since = x.json["completeSince"].integer(); x.json["complete"].boolean() != true)
+    return {{"too-short",
+             "its list only goes back to " + iso_time(since) + ". Wait, or use a shorter --within",
+             since, x.node}};
+  return std::nullopt;
+}
+
+answer_joiner join_callers(const http_call& c) {
+  return [is_of_user = !c.optional("user").empty()](json_writer& out, const peer_answers& nodes) {
+    std::int64_t found = 0, refused = 0;
+    std::vector<verdict_obstacle> gaps;
+    for (const auto& x : nodes.answered) {
+      found += x.json["found"].integer();
+      refused += x.json["inTrouble"].integer();
+      if (auto gap = gap_in(x, is_of_user))
+        gaps.push_back(std::move(*gap));
+    }
+    for (const auto& [node, why] : nodes.missing)
+      gaps.push_back({"node-missing", why + ". Try again when all nodes answer", 0, node, why});
+    out.field("found", found).field("inTrouble", refused).field("complete", gaps.empty());
+    out.field("canEnable", gaps.empty() && refused == 0);
+    write_obstacles(out, gaps);
+  };
+}
+
 } // namespace
 
 std::vector<api_call> caller_calls() {
   return {{http_method::get, "/nacre/admin/callers", user_api, list_callers, api_style::own,
-           needs_admin, cost::scan, "Who calls this node, and what authentication would refuse"}};
+           needs_admin, cost::scan, "Who calls this node, and what authentication would refuse",
+           call_details{.join = join_callers}}};
 }
 
 } // namespace nacre

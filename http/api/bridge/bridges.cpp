@@ -4,8 +4,11 @@
 #include "actors/base/joined_tickets.hpp"
 #include "actors/cluster/cluster_context.hpp"
 #include "actors/open_bridge.hpp"
+#include "config/join_list.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
+#include "http/api/bridge/bridge_verdict.hpp"
+#include "http/server/relay.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/bridge/server_url.hpp"
 #include "protocol/text/text.hpp"
@@ -116,6 +119,17 @@ std::optional<reply> list_bridges(http_call& c) {
   return std::nullopt;
 }
 
+answer_joiner join_bridges(const http_call&) {
+  return [](json_writer& out, const peer_answers& nodes) {
+    out.key("bridges").begin_array();
+    for (auto& [name, x] : bridge_verdict::of_all(nodes)) {
+      x.write(out.begin_object());
+      out.end_object();
+    }
+    out.end_array();
+  };
+}
+
 // --- changes ---
 
 std::optional<reply> add_bridge(http_call& c) {
@@ -220,9 +234,71 @@ std::optional<reply> copy_ai_resources(http_call& c) {
   return start_survey(c, survey_nacos::kind::ai, link_as_administrator(c));
 }
 
+/// Asks all nodes of nacre and of Nacos.
+/// @param then gets the verdict, and the same as JSON. Any thread
+void with_verdict(http_call& c, const bridge_link& link, const ticket_ptr& answer,
+                  std::function<void(const bridge_verdict&, std::string)> then) {
+  auto ask_nacos = [node = c.env.context, link, by = c.asked_by(), answer,
+                    then = std::move(then)](const std::vector<node_answer>& nodes) {
+    auto judge = [nodes, name = link.name, answer, then](const outcome& clients) {
+      if (!clients.ok())
+        return complete(answer, clients);
+      std::optional<bridge_verdict> verdict;
+      json_writer out;
+      join_answers(out.begin_object(), nodes, [&](json_writer& fields, const peer_answers& found) {
+        auto all = bridge_verdict::of_all(found);
+        if (!all.contains(name))
+          return;
+        verdict = std::move(all.at(name));
+        verdict->add_clients(json_answer(clients.text).root());
+        verdict->write(fields);
+      });
+      if (verdict)
+        then(*verdict, out.end_object().take());
+      else
+        complete(answer, {ec::unavailable, "no node has reported the bridge, try again"});
+    };
+    caf::anon_send(node->bridges.services.get(),
+                   survey_nacos{survey_nacos::kind::clients, link, by, ticket_for(judge)});
+  };
+  ask_all_in_queue(c, "/nacre/admin/bridges", answer, std::move(ask_nacos));
+}
+
+std::optional<reply> show_verdict(http_call& c) {
+  auto link = named_link(c);
+  auto answer = c.later(report_or_error);
+  with_verdict(c, link, answer, [answer](auto&, std::string json) {
+    complete(answer, {ec::none, std::move(json)});
+  });
+  return std::nullopt;
+}
+
 std::optional<reply> take_over_services(http_call& c) {
   using enum survey_nacos::kind;
-  return start_survey(c, read_flag(c, "complete") ? take_over : take_over_anyway, named_link(c));
+  auto link = named_link(c);
+  if (!read_flag(c, "complete"))
+    return start_survey(c, take_over_anyway, std::move(link));
+  // The text of this failure is the whole answer.
+  auto answer = c.later([](const outcome& x) {
+    auto result = x.code == ec::config_conflict ? json_reply(x.text) : report_or_error(x);
+    result.status = x.code == ec::config_conflict ? 409 : result.status;
+    return result;
+  });
+  auto decide = [node = c.env.context, order = survey_nacos{take_over, link, c.asked_by(), answer},
+                 waived = std::string(c.optional("waive"))](const bridge_verdict& verdict, auto) {
+    auto left = verdict.obstacles();
+    std::erase_if(left, [names = split(waived, ',')](auto& x) {
+      return std::ranges::count(names, x.code) > 0;
+    });
+    if (left.empty())
+      return caf::anon_send(node->bridges.services.get(), order);
+    json_writer out;
+    out.begin_object().field("error", join_list(left, "; ", [](auto& x) { return x.text; }));
+    write_obstacles(out, left);
+    complete(order.answer, {ec::config_conflict, out.end_object().take()});
+  };
+  with_verdict(c, link, answer, std::move(decide));
+  return std::nullopt;
 }
 
 std::optional<reply> compare_both_sides(http_call& c) {
@@ -239,13 +315,16 @@ std::vector<api_call> bridge_calls() {
   using enum api_style;
   return {
     {get, "/nacre/admin/bridges", main_api, list_bridges, own, needs_admin, cost::report,
-     "The bridges to Nacos clusters, and what this node copies"},
+     "The bridges to Nacos clusters, and what this node copies",
+     call_details{.join = join_bridges}},
+    {get, "/nacre/admin/bridges/verdict", main_api, show_verdict, own, needs_admin, cost::survey,
+     "Whether applications can move and Nacos can be stopped, with all obstacles"},
     {post, "/nacre/admin/bridges", main_api, add_bridge, own, needs_admin, cost::survey,
      "Adds a bridge, or changes its settings"},
     {put, "/nacre/admin/bridges", main_api, pause_bridge, own, needs_admin, cost::small,
      "Pauses or resumes a bridge"},
     {del, "/nacre/admin/bridges", main_api, remove_bridge, own, needs_admin, cost::small,
-     "Removes a bridge, with all copies on both sides"},
+     "Removes a bridge, with its copies of instances on both sides"},
     {post, "/nacre/admin/bridges/check", main_api, check_other_side, own, needs_admin, cost::survey,
      "What a bridge would copy. Changes nothing"},
     {post, "/nacre/admin/bridges/removals", main_api, accept_missing, own, needs_admin, cost::small,

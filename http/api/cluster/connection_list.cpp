@@ -180,4 +180,40 @@ std::optional<reply> show_connection_groups(http_call& c) {
   return json_reply(out.take());
 }
 
+answer_joiner join_connection_groups(const http_call&) {
+  return [](json_writer& out, const peer_answers& nodes) {
+    struct sum {
+      std::map<std::string_view, std::int64_t> counts;
+      std::set<std::string> ips;
+    };
+    std::map<std::pair<std::string, std::string>, sum> all;
+    std::int64_t clients = 0, unlisted = 0;
+    for (const auto& [node, json] : nodes.answered) {
+      clients += json["clients"].integer();
+      unlisted += json["found"].integer() - std::ssize(json["groups"].elements());
+      for (auto& x : json["groups"].elements()) {
+        auto& same = all[{x["app"].text(), x["version"].text()}];
+        for (const auto* key : {"clients", "withoutTls", "silent"})
+          same.counts[key] += x[key].integer();
+        for (auto& ip : x["ips"].elements())
+          same.ips.insert(ip.text());
+      }
+    }
+    std::vector<std::pair<std::pair<std::string, std::string>, sum>> sorted(all.begin(), all.end());
+    std::ranges::stable_sort(sorted, std::greater(),
+                             [](auto& x) { return x.second.counts.at("clients"); });
+    out.field("clients", clients).field("unlisted", unlisted).key("groups").begin_array();
+    for (auto& [name, x] : sorted) {
+      out.begin_object().field("app", name.first).field("version", name.second);
+      for (auto& [key, count] : x.counts)
+        out.field(key, count);
+      out.key("ips").begin_array();
+      for (const auto& ip : x.ips)
+        out.string(ip);
+      out.end_array().end_object();
+    }
+    out.end_array();
+  };
+}
+
 } // namespace nacre

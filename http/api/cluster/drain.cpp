@@ -10,7 +10,7 @@ namespace {
 std::optional<reply> show_progress(http_call& c) {
   auto& node = c.context();
   auto since = node.draining_since.load();
-  auto [awaited, blocked_by] = progress_of_drain(node);
+  auto [awaited, blocked_by, obstacles] = progress_of_drain(node);
   json_writer out;
   out.begin_object().field("node", c.own_address()).field("draining", since != never);
   if (since != never)
@@ -26,6 +26,7 @@ std::optional<reply> show_progress(http_call& c) {
   auto& certificate = node.connections.cluster_port.certificate;
   out.end_array().field("certificateInvalid",
                         certificate.is_invalid(to_ms(node.clock.wall()) / 1'000));
+  write_obstacles(out, obstacles);
   out.field("canStop", since != never && awaited.empty()).end_object();
   return json_reply(out.take());
 }

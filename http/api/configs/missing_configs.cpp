@@ -6,6 +6,7 @@
 #include "http/api/api_topics.hpp"
 #include "http/api/configs/config_call.hpp"
 #include "protocol/configs/config_rules.hpp"
+#include "protocol/text/copy_json.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -82,10 +83,38 @@ std::optional<reply> list_missing(http_call& c) {
   return std::nullopt;
 }
 
+answer_joiner join_missing(const http_call&) {
+  return [](json_writer& out, const peer_answers& nodes) {
+    // Those with a likely cause come first.
+    std::map<std::tuple<bool, std::string, std::string, std::string>,
+             std::pair<json_value, std::int64_t>>
+      all;
+    std::int64_t unlisted = 0;
+    for (const auto& [node, json] : nodes.answered) {
+      unlisted += json["total"].integer() - std::ssize(json["configs"].elements());
+      for (auto& x : json["configs"].elements()) {
+        auto& [example, clients] =
+          all[{!x["cause"], x["namespaceId"].text(), x["groupName"].text(), x["dataId"].text()}];
+        example = x;
+        clients += x["clients"].integer();
+      }
+    }
+    out.field("unlisted", unlisted).key("configs").begin_array();
+    for (auto& [key, x] : all) {
+      out.begin_object().field("clients", x.second);
+      for (auto& [name, value] : x.first.members())
+        if (name != "clients")
+          copy_json(out.key(name), value);
+      out.end_object();
+    }
+    out.end_array();
+  };
+}
+
 } // namespace
 
 std::vector<api_call> missing_config_calls() {
-  constexpr call_details more{.config = all_in_namespace};
+  constexpr call_details more{.config = all_in_namespace, .join = join_missing};
   return {{http_method::get, "/nacre/admin/configs/missing", main_api, list_missing, api_style::own,
            needs_login(reveals::permitted), cost::report,
            "Configurations that clients wait for, but that don't exist", more}};

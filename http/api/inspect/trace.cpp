@@ -222,15 +222,11 @@ std::optional<reply> show_trace(http_call& c) {
   if (!joins_traces(c))
     return json_reply(trace_of_node(c, *service, traced_steps_max));
   auto changes = limit(10, traced_changes_max);
-  // The last answer may arrive in the actor of a peer, which must not wait for the join.
-  ask_all_nodes(c, [service, changes, env = c.env, ip = std::string(c.request.remote_ip),
-                    answer = c.later(report_or_error)](std::vector<node_answer> parts) {
-    auto join = [service, changes, answer, parts = std::move(parts)](const work_slot&) {
-      complete(answer, {ec::none, join_traces(*service, parts, changes)});
-    };
-    if (auto taken = env.enqueue(queue_kind::scan, ip, 0, std::move(join)); !taken.ok())
-      complete(answer, std::move(taken));
-  });
+  auto answer = c.later(report_or_error);
+  ask_all_in_queue(c, {}, answer,
+                   [service, changes, answer](const std::vector<node_answer>& parts) {
+                     complete(answer, {ec::none, join_traces(*service, parts, changes)});
+                   });
   return std::nullopt;
 }
 
