@@ -30,6 +30,13 @@ std::vector<node_answer> answers_of_nodes(const json_value& response) {
   return answers;
 }
 
+json_value joined_in(call& c, const json_value& response) {
+  if (!response["joined"].is_object())
+    throw failure(c.node().name()
+                  + " gives no verdict, because it runs 0.2.0. Ask an upgraded node");
+  return response["joined"];
+}
+
 bool name_missing_nodes(const std::vector<node_answer>& answers) {
   bool has_any = false;
   for (auto& x : answers) {

@@ -20,6 +20,9 @@ struct node_answer {
 
 std::vector<node_answer> answers_of_nodes(const json_value& response);
 
+/// The conclusion in the answer to a request with `node=all`. @throws failure if it has none
+json_value joined_in(call& c, const json_value& response);
+
 /// Names the nodes that have not answered on standard error, so that every output format has this.
 /// @returns whether there are any
 bool name_missing_nodes(const std::vector<node_answer>& answers);

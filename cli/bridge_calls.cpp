@@ -1,7 +1,12 @@
 #include "cli/bridge_calls.hpp"
 
+#include <algorithm>
+
 #include "cli/progress.hpp"
 #include "cli/read_password.hpp"
+#include "cli/units.hpp"
+#include "config/config_error.hpp"
+#include "config/join_list.hpp"
 #include "config/visible_text.hpp"
 
 namespace nacre::cli {
@@ -12,18 +17,78 @@ std::string bridge_name(const call& c) {
   return c.has("BRIDGE") ? c["BRIDGE"] : c.has("--name") ? c["--name"] : "nacos";
 }
 
-bridge_sum state_of_bridge(call& c, const std::string& name) {
-  json_answer document(c.node().get(bridges_path, {{"node", "all"}}));
-  return sums_of(answers_of_nodes(document.root()))[name];
+bridge_reports::bridge_reports(call& c, const std::string& name)
+  : json(c.node().get(bridges_path, {{"node", "all"}})),
+    document_(std::make_shared<json_answer>(json)) {
+  nodes = answers_of_nodes(document_->root());
+  for (auto& x : joined_in(c, document_->root())["bridges"].elements())
+    if (x["name"].text() == name)
+      joined = x;
+  for (auto& node : nodes)
+    for (auto& x : node.answer["bridges"].elements())
+      if (x["name"].text() == name)
+        parts.push_back(x);
 }
 
-std::pair<bridge_sum, bool> await_state(call& c, const std::string& name, const std::string& what,
-                                        std::chrono::milliseconds timeout,
-                                        const bridge_condition& is_wanted) {
+bool bridge_reports::has_problem() const {
+  return std::ranges::any_of(joined["obstacles"].elements(), [](auto& x) {
+    auto code = x["code"].text();
+    return code == "paused" || code.ends_with("-problem");
+  });
+}
+
+std::string verdict_of(call& c, const std::string& name) {
+  return c.node().get(std::string(bridges_path) + "/verdict", {{"name", name}});
+}
+
+std::vector<bridge_note> notes_in(const bridge_reports& x, std::int64_t& unlisted) {
+  std::vector<bridge_note> notes;
+  for (const auto& part : x.parts) {
+    auto services = part["services"];
+    for (auto& one : services["overrides"].elements())
+      notes.push_back({one, "override: " + cell(one["what"]) + " (" + cell(one["reason"]) + ')'});
+    for (auto& one : services["dropped"].elements())
+      notes.push_back({one, "dropped, because it is unknown who set it: " + cell(one["what"])});
+    unlisted += integer(services["overridesFound"]) - std::ssize(services["overrides"].elements());
+  }
+  return notes;
+}
+
+std::string notes_text(const bridge_reports& x, std::size_t count, const std::string& indent) {
+  std::string text;
+  std::int64_t more = 0;
+  for (auto& [about, what] : notes_in(x, more))
+    if (count == 0) {
+      ++more;
+    } else {
+      --count;
+      text += indent
+              + with_visible_characters(cell(about["instance"]) + " of " + cell(about["service"])
+                                        + " in " + cell(about["namespaceId"]) + ", " + what)
+              + '\n';
+    }
+  if (more > 0)
+    text +=
+      indent + "and " + std::to_string(more) + " more: see nacre bridge diff and nacre overrides\n";
+  return text;
+}
+
+std::string obstacle_text(const json_value& x) {
+  return with_visible_characters(x["code"].text() + ": " + x["text"].text());
+}
+
+std::string text_list(const json_value& all) {
+  return join_list(all.elements(), ", ", [](auto& x) { return printable(cell(x)); });
+}
+
+std::pair<bridge_reports, bool> await_state(call& c, const std::string& name,
+                                            const std::string& what,
+                                            std::chrono::milliseconds timeout,
+                                            const bridge_condition& is_wanted) {
   auto start = std::chrono::steady_clock::now();
   for (progress shown(what);; shown.wait(300ms)) {
     auto asked = std::chrono::steady_clock::now();
-    auto x = state_of_bridge(c, name);
+    bridge_reports x(c, name);
     if (bool is_reached = is_wanted(x, asked); is_reached || asked > start + timeout)
       return {x, is_reached};
   }

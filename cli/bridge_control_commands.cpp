@@ -1,4 +1,5 @@
 // The commands that steer a running bridge.
+#include <algorithm>
 #include <chrono>
 
 #include "cli/bridge_calls.hpp"
@@ -27,13 +28,24 @@ std::string md5_in_nacre(call& c, const call::group_and_name& key) {
   }
 }
 
+/// The conflict about the named configuration in the report of a node. Null if there is none.
+json_value conflict_in(const call& c, const json_value& bridge) {
+  auto key = c.grouped("CONFIGURATION");
+  for (auto& x : bridge["configurations"]["conflicts"].elements())
+    if (cell(x["dataId"]) == key.name && cell(x["groupName"]) == key.group
+        && cell(x["namespaceId"]) == c.namespace_id())
+      return x;
+  return {};
+}
+
 /// Another operator may have decided otherwise at the same time.
 /// @param kept the md5 of the version that should stay
 void confirm_decision(call& c, const std::string& bridge, const std::string& kept) {
   auto key = c.grouped("CONFIGURATION");
-  auto name = c.namespace_id() + "@@" + key.group + "@@" + key.name;
-  auto is_carried_out = [&](auto& x, auto) {
-    return !x.conflicts.contains(name) && x.waiting == 0;
+  auto is_carried_out = [&](const bridge_reports& x, auto) {
+    return integer(x.joined["waiting"]) == 0 && std::ranges::none_of(x.parts, [&](auto& part) {
+             return conflict_in(c, part).is_object();
+           });
   };
   if (!await_state(c, bridge, "copying", 30s, is_carried_out).second) {
     c.out << "decided, but not copied yet. See: nacre bridge status\n";
@@ -56,10 +68,7 @@ void resolve_conflict(call& c) {
   json_answer document(json);
   for (auto& node : answers_of_nodes(document.root()))
     for (auto& x : node.answer["bridges"].elements())
-      for (auto& one : x["configurations"]["conflicts"].elements()) {
-        if (cell(one["dataId"]) != key.name || cell(one["groupName"]) != key.group
-            || cell(one["namespaceId"]) != c.namespace_id())
-          continue;
+      if (auto one = conflict_in(c, x)) {
         auto outdated = cell(one[keep == "nacre" ? "nacos" : "nacre"]);
         c.node().send("POST", std::string(bridges_path) + "/configurations",
                       {{"name", cell(x["name"])},
@@ -74,16 +83,18 @@ void resolve_conflict(call& c) {
 }
 
 void accept_removals(call& c) {
-  auto x = state_of_bridge(c, bridge_name(c));
-  auto configs = counted(x.held_configs, "configuration") + " that only one side still has";
+  bridge_reports x(c, bridge_name(c));
+  auto held_configs = integer(x.joined["heldConfigurations"]);
+  auto configs = counted(held_configs, "configuration") + " that only one side still has";
   // After a restart of Nacos, an operator may only mean the instances.
-  bool removes_configs = x.held_configs > 0 && (x.held == 0 || c.has("--yes"));
+  bool removes_configs =
+    held_configs > 0 && (integer(x.joined["heldInstances"]) == 0 || c.has("--yes"));
   if (removes_configs && !c.has("--yes"))
     confirm_on_terminal("Remove " + configs + "?");
   post_to_each_node(c, "/removals", {{"configurations", removes_configs ? "true" : "false"}});
   c.out << "copies that Nacos no longer lists are removed"
         << (removes_configs ? ", and " + configs : "") << '\n';
-  if (x.held_configs > 0 && !removes_configs)
+  if (held_configs > 0 && !removes_configs)
     c.out << "not removed: " << configs << ". To remove them too, use --yes\n";
 }
 

@@ -67,14 +67,17 @@ void warn_about_unnamed_members(call& c) {
 }
 
 void add_bridge(call& c) {
+  const bridge_reports before(c,
+                              bridge_name(c)); // fails without a verdict, and nothing is half done
   auto json = c.node().send("POST", bridges_path, link_fields(c));
-  auto has_met_nacos = [](const bridge_sum& x, auto) {
-    return !x.problems.empty() || x.configs_age_ms;
+  auto has_met_nacos = [](const bridge_reports& x, auto) {
+    return x.has_problem() || x.joined["configurationsAgeMs"].number();
   };
-  auto [x, _] = await_state(c, bridge_name(c), "connecting to Nacos", 5s, has_met_nacos);
-  if (!x.problems.empty())
-    std::cerr << "warning: " << with_visible_characters(x.problems.front()) << std::endl;
-  else if (x.configs_age_ms)
+  auto [x, has_met] = await_state(c, bridge_name(c), "connecting to Nacos", 5s, has_met_nacos);
+  if (x.has_problem())
+    std::cerr << "warning: " << obstacle_text(x.joined["obstacles"].elements().front())
+              << std::endl;
+  else if (has_met)
     warn_about_unnamed_members(c);
   c.show(json, "the bridge " + bridge_name(c) + " is running. See: nacre bridge status\n");
 }

@@ -13,89 +13,101 @@ namespace {
 
 constexpr std::size_t notes_shown = 10;
 
-/// Whether Nacos can be stopped.
-std::string stop_verdict_of(call& c, const std::string& name, const bridge_sum& x) {
-  std::string not_yet = "Nacos can't be stopped yet";
-  if (!x.obstacle().empty())
-    return not_yet;
-  json_answer document(c.node().get(std::string(bridges_path) + "/clients", {{"name", name}}));
-  if (auto count = std::ssize(document.root()["clients"].elements()); count > 0)
-    return not_yet + ": it has " + counted(count, "client") + ", see nacre bridge clients";
-  if (auto missing = document.root()["missing"].elements(); !missing.empty())
-    return "Nacos may still have clients: " + printable(cell(missing.front()["server"]))
-           + " doesn't list them, see nacre bridge clients";
-  return x.is_finished ? "Nacos can be stopped" : "Nacos can be stopped after nacre bridge finish";
+std::string stop_text(const json_value& x) {
+  if (x["nacosStopped"].boolean() == true)
+    return "the move is finished, and Nacos doesn't answer. If it stays stopped, run nacre bridge "
+           "remove "
+           + printable(cell(x["name"]));
+  if (x["canStop"].boolean() != true)
+    return "Nacos can't be stopped yet";
+  return x["finished"].boolean() == true ? "Nacos can be stopped"
+                                         : "Nacos can be stopped after nacre bridge finish";
+}
+
+std::string configs_text(const json_value& x) {
+  if (!x["equalConfigurations"].number())
+    return "not compared yet";
+  auto text =
+    cell(x["equalConfigurations"]) + " equal, " + counted(integer(x["conflicts"]), "conflict");
+  if (integer(x["failedConfigurations"]) > 0)
+    text += ", " + cell(x["failedConfigurations"]) + " that can't be exchanged";
+  if (integer(x["keptConfigurations"]) > 0)
+    text += ", " + cell(x["keptConfigurations"]) + " that only nacre has kept";
+  return text;
+}
+
+void show_bridge(call& c, std::ostream& out, const json_value& x) {
+  bool can_move = x["canMove"].boolean() == true, is_over = x["nacosStopped"].boolean() == true;
+  auto delay = integer(x["delayMs"]);
+  out << printable(cell(x["name"])) << " (" << text_list(x["servers"]) << "): " << stop_text(x)
+      << '\n';
+  if (!is_over)
+    out << (can_move ? "  applications can move in either direction\n"
+                     : "  applications can't move yet\n")
+        << "  registered in Nacos, copied to nacre: "
+        << counted(integer(x["fromNacos"]), "instance") << '\n'
+        << "  registered in nacre, copied to Nacos: " << counted(integer(x["toNacos"]), "instance")
+        << (delay > 0 ? ", the last one after " + span_text(delay) : "") << '\n'
+        << "  configurations: " << configs_text(x) << '\n';
+  if (x["ageMs"].number() && !is_over)
+    out << "  both sides were compared " << span_text(integer(x["ageMs"])) << " ago\n";
+  out << notes_text(bridge_reports(c, x["name"].text()), notes_shown, "  ");
+  for (auto& one : x["obstacles"].elements())
+    out << "  " << obstacle_text(one) << '\n';
+  if (x["openError"].text().empty() && !x["openWarning"].text().empty())
+    out << "  warning: " << with_visible_characters(x["openWarning"].text()) << '\n';
+  if ((!can_move && !is_over) || !x["openError"].text().empty())
+    c.status = exit_status::unhealthy;
 }
 
 void show_bridges(call& c) {
   auto json = c.node().get(bridges_path, {{"node", "all"}});
   json_answer document(json);
-  auto nodes = answers_of_nodes(document.root());
+  auto bridges = joined_in(c, document.root())["bridges"].elements();
   std::ostringstream out;
-  auto sums = sums_of(nodes);
-  if (sums.empty())
+  std::string verdicts;
+  if (bridges.empty())
     out << "no bridges: see nacre bridge check\n";
-  for (auto& [name, x] : sums) {
-    auto obstacle = x.obstacle();
-    out << printable(name) << " (" << x.servers << "): " << stop_verdict_of(c, name, x) << '\n'
-        << "  " << (obstacle.empty() ? "applications can move in either direction" : obstacle)
-        << '\n'
-        << "  registered in Nacos, copied to nacre: " << counted(x.from_nacos, "instance") << '\n'
-        << "  registered in nacre, copied to Nacos: " << counted(x.to_nacos, "instance")
-        << (x.delay_ms > 0 ? ", the last one after " + x.delay() : "") << '\n'
-        << "  configurations: " << (x.configs.empty() ? "not compared yet" : x.configs) << '\n';
-    if (auto age = x.age_ms())
-      out << "  both sides were compared " << span_text(*age) << " ago\n";
-    out << x.notes_text(notes_shown, "  ");
-    for (auto& problem : x.all_problems())
-      out << "  problem: " << with_visible_characters(problem) << '\n';
-    if (!x.open_error.empty())
-      out << "  problem: " << with_visible_characters(x.open_error) << '\n';
-    else if (!x.open_warning.empty())
-      out << "  warning: " << with_visible_characters(x.open_warning) << '\n';
-    if (!obstacle.empty() || !x.open_error.empty())
-      c.status = exit_status::unhealthy;
+  for (auto& x : bridges) {
+    auto verdict = verdict_of(c, x["name"].text());
+    show_bridge(c, out, json_answer(verdict).root());
+    verdicts += (verdicts.empty() ? "" : ",") + verdict;
   }
-  c.show(json, out.str());
-  name_missing_nodes(nodes);
+  c.show(json.substr(0, json.rfind('}')) + R"(,"verdicts":[)" + verdicts + "]}", out.str());
+  name_missing_nodes(answers_of_nodes(document.root()));
 }
 
 void list_differences(call& c) {
-  auto json = c.node().get(bridges_path, {{"node", "all"}});
-  json_answer document(json);
+  bridge_reports all(c, bridge_name(c));
   text_table rows({"NAME", "INSTANCE", "DIFFERENCE", "NAMESPACE"});
   auto add_config = [&](const json_value& x, const std::string& what) {
     rows.add({grouped_name(x["groupName"], x["dataId"]), "", what, cell(x["namespaceId"])});
   };
-  auto nodes = answers_of_nodes(document.root());
-  for (auto& node : nodes)
-    for (auto& x : node.answer["bridges"].elements()) {
-      if (cell(x["name"]) != bridge_name(c))
-        continue;
-      auto before = rows.size();
-      for (auto& one : x["services"]["comparison"]["differences"].elements())
-        rows.add({cell(one["service"]), cell(one["instance"]), cell(one["what"]),
-                  cell(one["namespaceId"])});
-      for (auto& one : x["configurations"]["conflicts"].elements())
-        add_config(one, "changed on both sides: see nacre bridge resolve");
-      for (auto& one : x["configurations"]["refused"].elements())
-        add_config(one, "not copied to nacre: " + cell(one["why"]));
-      for (auto& one : x["configurations"]["failed"].elements())
-        add_config(one, "can't be exchanged: " + cell(one["why"]));
-      for (auto& one : x["configurations"]["different"].elements())
-        add_config(one, cell(one["why"]));
-      if (rows.size() > before)
-        c.status = exit_status::unhealthy;
-      for (auto& one : x["services"]["comparison"]["keptSettings"].elements())
-        rows.add({cell(one["service"]), "", "stays as it is in nacre: " + cell(one["what"]), ""});
-    }
-  auto sum = sums_of(nodes)[bridge_name(c)];
-  for (auto& x : sum.notes)
-    rows.add({x.service, x.instance, x.what, x.namespace_id});
-  if (sum.more_overrides > 0)
-    rows.add({"", "", counted(sum.more_overrides, "more override") + ": see nacre overrides", ""});
-  c.show(json, rows);
-  name_missing_nodes(nodes);
+  for (auto& x : all.parts) {
+    auto before = rows.size();
+    for (auto& one : x["services"]["comparison"]["differences"].elements())
+      rows.add(
+        {cell(one["service"]), cell(one["instance"]), cell(one["what"]), cell(one["namespaceId"])});
+    for (auto& one : x["configurations"]["conflicts"].elements())
+      add_config(one, "changed on both sides: see nacre bridge resolve");
+    for (auto& one : x["configurations"]["refused"].elements())
+      add_config(one, "not copied to nacre: " + cell(one["why"]));
+    for (auto& one : x["configurations"]["failed"].elements())
+      add_config(one, "can't be exchanged: " + cell(one["why"]));
+    for (auto& one : x["configurations"]["different"].elements())
+      add_config(one, cell(one["why"]));
+    if (rows.size() > before)
+      c.status = exit_status::unhealthy;
+    for (auto& one : x["services"]["comparison"]["keptSettings"].elements())
+      rows.add({cell(one["service"]), "", "stays as it is in nacre: " + cell(one["what"]), ""});
+  }
+  std::int64_t more = 0;
+  for (auto& [x, what] : notes_in(all, more))
+    rows.add({cell(x["service"]), cell(x["instance"]), what, cell(x["namespaceId"])});
+  if (more > 0)
+    rows.add({"", "", counted(more, "more override") + ": see nacre overrides", ""});
+  c.show(all.json, rows);
+  name_missing_nodes(all.nodes);
 }
 
 void list_nacos_clients(call& c) {

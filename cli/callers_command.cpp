@@ -44,25 +44,6 @@ text_table::cells row_of_caller(const json_value& x) {
           lacks.empty() ? "-" : lacks};
 }
 
-/// Why the node's list may lack callers, and what to do. Empty if it is complete.
-std::string gap_in_callers(const node_answer& x, bool is_of_user) {
-  if (!x.problem.empty())
-    return x.problem + ". Try again when all nodes answer";
-  if (!x.answer["completeSince"].number())
-    return "it records callers only once there is an administrator. Run nacre password nacos";
-  if (auto count = integer(x.answer["earlierConnections"]); count > 0)
-    return "it has " + counted(count, "connection")
-           + " from before it recorded, or before a permission was removed. Restart these "
-             "applications, or drain the node and undo that";
-  if (auto count = integer(x.answer["unchecked"]); is_of_user && count > 0)
-    return "it has " + counted(count, "caller")
-           + " with an unchecked password, and so with an unknown user. See nacre users callers";
-  if (x.answer["complete"].boolean() != true)
-    return "its list only goes back to " + time_text(integer(x.answer["completeSince"]))
-           + ". Wait, or use a shorter --within";
-  return {};
-}
-
 void show_callers(call& c) {
   auto within = time_within(c);
   auto json = c.node().get("/nacre/admin/callers", {{"node", "all"},
@@ -71,15 +52,13 @@ void show_callers(call& c) {
                                                     {"limit", "10000"}});
   json_answer response(json);
   auto nodes = answers_of_nodes(response.root());
+  auto verdict = joined_in(c, response.root());
+  auto found = integer(verdict["found"]), refused = integer(verdict["inTrouble"]);
   std::vector<json_value> shown;
-  std::int64_t found = 0, refused = 0;
-  for (auto& x : nodes) {
-    found += integer(x.answer["found"]);
-    refused += integer(x.answer["inTrouble"]);
+  for (auto& x : nodes)
     for (auto& one : x.answer["callers"].elements())
       if (!c["USER"].empty() || would_be_refused(one))
         shown.push_back(one);
-  }
   if (found == 0 && !c["USER"].empty() && !user_exists(c.node(), c["USER"]))
     throw failure("there is no user " + in_quotes(c["USER"]) + ", see nacre users");
   std::ranges::stable_sort(shown, {}, [](const json_value& x) {
@@ -96,12 +75,11 @@ void show_callers(call& c) {
           << " in the last "
           << (within == default_callers_time ? "hour" : span_text(within.count()))
           << " would be refused. Programs that call less often are not listed." << std::endl;
-  for (auto& x : nodes)
-    if (auto gap = gap_in_callers(x, !c["USER"].empty()); !gap.empty()) {
-      std::cerr << "nacre: callers of " << printable(x.node)
-                << " may be missing: " << with_visible_characters(gap) << '\n';
-      c.status = exit_status::failed;
-    }
+  for (auto& x : verdict["obstacles"].elements()) {
+    std::cerr << "nacre: callers of " << printable(cell(x["node"]))
+              << " may be missing: " << with_visible_characters(cell(x["text"])) << '\n';
+    c.status = exit_status::failed;
+  }
   if (refused > 0)
     c.status = exit_status::unhealthy;
 }

@@ -2,8 +2,6 @@
 #include <algorithm>
 #include <chrono>
 #include <iostream>
-#include <map>
-#include <set>
 
 #include "cli/all_nodes.hpp"
 #include "cli/call.hpp"
@@ -114,45 +112,21 @@ void drain(call& c) {
   c.out << c.node().name() << state << '\n';
 }
 
-/// The clients with the same application and version, on all nodes.
-struct application {
-  std::int64_t clients = 0;
-  std::int64_t silent = 0;
-  std::set<std::string> addresses;
-  std::int64_t without_tls = 0;
-};
-
-std::string some_of(const std::set<std::string>& addresses) {
-  constexpr std::size_t shown_max = 3;
-  return join_first(shown_max, addresses, ", ") + (addresses.size() > shown_max ? ", …" : "");
-}
-
 void list_applications(call& c) {
+  constexpr std::size_t shown_max = 3;
   auto json = c.node().get("/nacre/admin/connections/groups", {{"node", "all"}});
   json_answer response(json);
-  auto nodes = answers_of_nodes(response.root());
-  std::map<std::pair<std::string, std::string>, application> all;
-  for (auto& node : nodes)
-    for (auto& x : node.answer["groups"].elements()) {
-      auto& same = all[{cell(x["app"]), cell(x["version"])}];
-      same.clients += integer(x["clients"]);
-      same.silent += integer(x["silent"]);
-      same.without_tls += integer(x["withoutTls"]);
-      for (auto& ip : x["ips"].elements())
-        same.addresses.insert(cell(ip));
-    }
-  using row = std::pair<std::pair<std::string, std::string>, application>;
-  std::vector<row> sorted(all.begin(), all.end());
-  std::stable_sort(sorted.begin(), sorted.end(),
-                   [](auto& a, auto& b) { return a.second.clients > b.second.clients; });
+  auto all = joined_in(c, response.root());
   text_table rows({"APPLICATION", "SDK", "CLIENTS", "SILENT", "ADDRESSES", "WITHOUT TLS"});
-  for (auto& [name, x] : sorted)
-    rows.add({name.first, name.second, std::to_string(x.clients), std::to_string(x.silent),
-              some_of(x.addresses), std::to_string(x.without_tls)});
+  for (auto& x : all["groups"].elements())
+    rows.add({cell(x["app"]), cell(x["version"]), cell(x["clients"]), cell(x["silent"]),
+              join_first(shown_max, x["ips"].elements(), ", ", cell)
+                + (x["ips"].size() > shown_max ? ", …" : ""),
+              cell(x["withoutTls"])});
   c.show(json, rows);
-  for (auto& node : nodes)
-    warn_of_rows_left_out(node.answer["groups"].elements().size(), node.answer["found"]);
-  report_missing_nodes(c, nodes);
+  if (auto more = integer(all["unlisted"]); more > 0)
+    std::cerr << "warning: the list lacks " << more << " small groups\n";
+  report_missing_nodes(c, answers_of_nodes(response.root()));
 }
 
 void list_connections(call& c) {

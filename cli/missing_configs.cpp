@@ -2,7 +2,6 @@
 #include "cli/missing_configs.hpp"
 
 #include <iostream>
-#include <map>
 
 #include "cli/all_nodes.hpp"
 #include "cli/command_table.hpp"
@@ -12,15 +11,6 @@
 namespace nacre::cli {
 
 namespace {
-
-struct awaited_config {
-  std::int64_t clients = 0;
-  std::string example;
-  std::string cause;
-};
-
-/// By whether the cause is unknown, the namespace and the name.
-using awaited_list = std::map<std::tuple<bool, std::string, std::string>, awaited_config>;
 
 std::string cause_text(const json_value& x) {
   auto cause = cell(x["cause"]);
@@ -35,20 +25,6 @@ std::string cause_text(const json_value& x) {
                                 : "";
 }
 
-awaited_list sum_of(const std::vector<node_answer>& answers) {
-  awaited_list all;
-  for (auto& node : answers)
-    for (auto& x : node.answer["configs"].elements()) {
-      auto cause = cause_text(x);
-      auto& sum =
-        all[{cause.empty(), cell(x["namespaceId"]), grouped_name(x["groupName"], x["dataId"])}];
-      auto app = x["app"].string().value_or("");
-      sum = {sum.clients + integer(x["clients"]),
-             cell(x["ip"]) + (app.empty() ? "" : ' ' + std::string(app)), std::move(cause)};
-    }
-  return all;
-}
-
 std::string ask_for_missing(call& c, bool of_all_namespaces) {
   fields parameters = {{"node", "all"}};
   if (!of_all_namespaces)
@@ -59,20 +35,17 @@ std::string ask_for_missing(call& c, bool of_all_namespaces) {
 void list_missing_configs(call& c) {
   auto json = ask_for_missing(c, !c.has("--namespace"));
   json_answer response(json);
-  auto answers = answers_of_nodes(response.root());
+  auto all = joined_in(c, response.root());
   text_table rows({"CONFIG", "NAMESPACE", "CLIENTS", "SUCH AS", "LIKELY CAUSE"});
-  for (auto& [key, x] : sum_of(answers))
-    rows.add({std::get<2>(key), std::get<1>(key), std::to_string(x.clients), x.example,
-              x.cause.empty() ? "-" : x.cause});
-  c.show(json, rows);
-  report_missing_nodes(c, answers);
-  for (auto& x : answers) {
-    if (auto more =
-          integer(x.answer["total"]) - static_cast<std::int64_t>(x.answer["configs"].size());
-        more > 0)
-      std::cerr << "nacre: " << with_visible_characters(x.node) << " has " << more << " more"
-                << std::endl;
+  for (auto& x : all["configs"].elements()) {
+    auto app = x["app"].text();
+    rows.add({grouped_name(x["groupName"], x["dataId"]), cell(x["namespaceId"]), cell(x["clients"]),
+              cell(x["ip"]) + (app.empty() ? "" : ' ' + app), x["cause"] ? cause_text(x) : "-"});
   }
+  c.show(json, rows);
+  report_missing_nodes(c, answers_of_nodes(response.root()));
+  if (auto more = integer(all["unlisted"]); more > 0)
+    std::cerr << "nacre: the nodes have " << more << " more" << std::endl;
 }
 
 } // namespace
@@ -83,11 +56,12 @@ void warn_of_missing_configs(call& c, bool is_empty) {
     auto json = ask_for_missing(c, false);
     json_answer response(json);
     std::size_t count = 0;
-    for (auto& [key, x] : sum_of(answers_of_nodes(response.root())))
-      if ((is_empty || !x.cause.empty()) && ++count <= warnings_max)
+    for (auto& x : joined_in(c, response.root())["configs"].elements())
+      if ((is_empty || x["cause"]) && ++count <= warnings_max)
         std::cerr << with_visible_characters(
-          "warning: applications wait for " + std::get<2>(key) + " in " + std::get<1>(key) + ": "
-          + (x.cause.empty() ? "it doesn't exist, see nacre import --help" : x.cause))
+          "warning: applications wait for " + grouped_name(x["groupName"], x["dataId"]) + " in "
+          + cell(x["namespaceId"]) + ": "
+          + (x["cause"] ? cause_text(x) : "it doesn't exist, see nacre import --help"))
                   << std::endl;
     if (count > warnings_max)
       std::cerr << "warning: nacre configs missing lists " << count - warnings_max << " more"
