@@ -96,12 +96,11 @@ void config_bridge_state::on(const describe_bridge& msg) {
     .field("removalsWaiting", x.held().size())
     .field("keptAfterFinish", x.kept().size())
     .field("problem", problems.empty() ? "" : problems.front())
-    .key("conflicts")
+    .key("problems")
     .begin_array();
-  out.key("problems").begin_array();
   for (auto& text : problems)
     out.string(text);
-  out.end_array();
+  out.end_array().key("conflicts").begin_array();
   for (auto& [key, conflict] : x.conflicts())
     out.begin_object()
       .field("namespaceId", key.namespace_id)
