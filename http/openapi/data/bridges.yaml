@@ -19,11 +19,82 @@ parameters:
   dryRun: {type: boolean, default: false, description: Only shows what would change.}
   removalsId: {type: string, description: The value from a dry run. It confirms the removals that were shown.}
   removalsId.unused: {type: string, hidden: true, description: Has no effect in this call.}
-  complete: {type: boolean, default: false, description: Changes nothing unless everything can be read from Nacos.}
+  complete:
+    type: boolean
+    default: false
+    description: Changes nothing if `getBridgeVerdict` has obstacles, or if something can't be read from Nacos.
+  waive: {type: string, example: clients, description: "Codes of obstacles that `complete` ignores, separated by commas."}
+
+schemas:
+  BridgeVerdict:
+    type: object
+    properties:
+      name: {type: string}
+      canMove: {type: boolean, description: Whether applications can move in either direction.}
+      canStop:
+        type: boolean
+        description: Whether Nacos can be stopped once the move is `finished`. Only in `getBridgeVerdict`.
+      nacosStopped:
+        type: boolean
+        description: The move is finished, and no server of Nacos answers. Only in `getBridgeVerdict`.
+      onlyInNacos:
+        type: integer
+        description: Instances that would disappear from nacre with the bridge. Only in `getBridgeVerdict`.
+      obstacles: {type: array, items: {$ref: Obstacle}}
+      servers: {type: array, items: {type: string}}
+      username: {type: string}
+      paused: {type: boolean}
+      finished: {type: boolean, description: Whether `takeOverBridgeInstances` has succeeded.}
+      openError: {type: string, description: "What a node admits although Nacos refuses it, or empty."}
+      openWarning: {type: string, description: The same with `nacre.auth.allow-open-bridges`.}
+      leader: {type: string, description: "The node that compares both sides, or empty."}
+      fromNacos: {type: integer, description: Instances that are copied to nacre.}
+      toNacos: {type: integer, description: Instances that are copied to Nacos.}
+      waiting: {type: integer, description: Copies that are on their way.}
+      delayMs: {type: integer, format: int64, description: How long the last change needed to reach Nacos.}
+      ageMs: {type: integer, format: int64, nullable: true, description: The age of the last complete comparison.}
+      configurationsAgeMs: {type: integer, format: int64, nullable: true, description: The same for configurations.}
+      heldInstances: {type: integer, description: Removals of instances that wait.}
+      holdingNodes: {type: array, items: {type: string}, description: The nodes on which they wait.}
+      heldConfigurations: {type: integer, description: Removals of configurations that wait.}
+      differences: {type: integer}
+      unconfirmed: {type: integer, description: Differences that have not lasted long enough to count.}
+      equalConfigurations: {type: integer, nullable: true}
+      conflicts: {type: integer}
+      failedConfigurations: {type: integer}
+      keptConfigurations: {type: integer, description: Those that Nacos has removed since the move was finished.}
+      missingNodes: {$ref: MissingNodes}
+    example:
+      name: nacos
+      canMove: true
+      canStop: false
+      nacosStopped: false
+      finished: false
+      obstacles: [{code: clients, text: "Nacos has 2 clients, see nacre bridge clients", count: 2, node: "", detail: ""}]
+      missingNodes: []
+  Bridges:
+    type: object
+    properties:
+      diskFails: {type: boolean}
+      bridges: {type: array, items: {type: object}, description: What this node does for each bridge.}
+      nodes: {$ref: NodeAnswers}
+      joined:
+        type: object
+        description: Only with `node=all`. It doesn't ask Nacos, so the obstacles are only those for `canMove`.
+        properties:
+          bridges: {type: array, items: {$ref: BridgeVerdict}}
+          missingNodes: {$ref: MissingNodes}
+    example: {diskFails: false, bridges: []}
 
 operations:
   - routes:
       GET /nacre/admin/bridges: listBridges
+    returns: {$ref: Bridges}
+  - routes:
+      GET /nacre/admin/bridges/verdict: getBridgeVerdict
+    description: Each call asks all nodes of nacre and of Nacos.
+    parameters: [name!]
+    returns: {$ref: BridgeVerdict}
   - routes:
       POST /nacre/admin/bridges: setBridge
     description: >-
@@ -56,7 +127,8 @@ operations:
     parameters: [name!, username.admin, password, removalsId.unused]
   - routes:
       POST /nacre/admin/bridges/instances: takeOverBridgeInstances
-    parameters: [name!, complete, node, removalsId.unused]
+    description: With `complete`, a refusal has status 409, an `error`, and all `obstacles` that were not waived.
+    parameters: [name!, complete, waive, node, removalsId.unused]
   - routes:
       POST /nacre/admin/bridges/comparison: compareBridgeSides
     parameters: [name!, node]

@@ -47,6 +47,17 @@ schemas:
                 properties:
                   resource: {type: string, description: "The resource of a permission, or `admin`."}
                   action: {type: string, enum: [r, w]}
+      nodes: {$ref: NodeAnswers}
+      joined:
+        type: object
+        description: Only with `node=all`.
+        properties:
+          found: {type: integer}
+          inTrouble: {type: integer}
+          complete: {type: boolean, description: Whether no caller can be missing.}
+          canEnable: {type: boolean, description: "The list is complete, and no caller would be refused."}
+          obstacles: {type: array, items: {$ref: Obstacle}, description: Why callers may be missing.}
+          missingNodes: {$ref: MissingNodes}
     example:
       completeSince: 1798907289000
       complete: true

@@ -58,6 +58,9 @@ operations:
 
   - routes:
       GET /nacre/admin/configs/missing: listMissingConfigs
+    description: >-
+      With `node=all`, `joined` has the `configs` of the whole cluster, and `missingNodes`. `unlisted` counts those
+      that nodes have left out.
     parameters: [namespaceId.configOnly]
 
   - routes:

@@ -15,6 +15,9 @@ operations:
     parameters: [ip, offset, limit]
   - routes:
       GET /nacre/admin/connections/groups: listConnectionGroups
+    description: >-
+      With `node=all`, `joined` has the `clients` and `groups` of the whole cluster, and `missingNodes`.
+      `unlisted` counts the groups that nodes have left out.
   - routes:
       POST /nacre/admin/connections/move: moveConnection
     parameters: [id!, to]

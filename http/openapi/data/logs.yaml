@@ -7,6 +7,11 @@ parameters:
   user: {type: string, description: Only entries of this user.}
   address: {type: string, description: Only requests from this address.}
   action: {type: string, description: "Only actions that contain this text, such as a path."}
+  text:
+    type: string
+    description: >-
+      Only entries with a value that contains this text, in any case. You can repeat it up to 64 times: one of
+      them must match.
   result: {type: string, enum: [ok, refused, failed], description: Only entries with this result.}
   from: {type: integer, format: int64, description: "The earliest time, in milliseconds since 1970."}
   to: {type: integer, format: int64, description: "The latest time, in milliseconds since 1970."}
@@ -40,4 +45,7 @@ operations:
     body: {application/json: {schema: {$ref: LogLevelChange}}}
   - routes:
       GET /nacre/admin/audit: searchAuditLog
-    parameters: [user, address, action, result, from, to, limit]
+    description: >-
+      Returns `entries`, the newest first. If `continueTo` is not null, send it as `to` for older ones. With
+      `node=all`, `joined` has both fields for the whole cluster, and `missingNodes`.
+    parameters: [user, address, action, text, result, from, to, limit]

@@ -41,6 +41,7 @@ operations:
 
   - routes:
       GET /nacre/admin/drain: getDrainProgress
+    description: "`obstacles` has the entries of `waitsFor`, each with a stable `code`."
   - routes:
       POST /nacre/admin/drain: drainNode
     parameters: [force, node]

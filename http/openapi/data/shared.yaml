@@ -17,8 +17,8 @@ parameters:
     type: string
     in: query
     description: >-
-      The `host:port` of the node that should answer. Reads also accept `all`, and then return only `nodes`,
-      with the answer of each.
+      The `host:port` of the node that should answer. Reads also accept `all`, and then return `nodes`,
+      with the answer of each. Some add `joined`, the conclusion from all answers.
   consistency:
     type: string
     enum: [linearizable]
@@ -36,7 +36,7 @@ parameters:
 schemas:
   NodeAnswers:
     type: array
-    description: The only field of a response to `node=all`.
+    description: With `node=all`, it replaces the fields of a single node.
     items: {$ref: NodeAnswer}
   NodeAnswer:
     type: object
@@ -46,3 +46,21 @@ schemas:
       status: {type: integer, description: The HTTP status of its answer.}
       answer: {description: Its response to the same request.}
       error: {type: string, description: Why it has not answered.}
+  MissingNodes:
+    type: array
+    description: The nodes whose answers the conclusion lacks.
+    items:
+      type: object
+      properties:
+        node: {type: string}
+        why: {type: string}
+  Obstacle:
+    type: object
+    description: One reason why a verdict is negative.
+    required: [code, text]
+    properties:
+      code: {type: string, description: "A stable name, for scripts."}
+      text: {type: string, description: The same for people. It can change.}
+      count: {type: integer, format: int64, description: "The number in the text, or 0."}
+      node: {type: string, description: "The node of nacre or Nacos that it is about, or empty."}
+      detail: {type: string, description: "The cause as it was reported, or empty."}
