@@ -1,6 +1,6 @@
 /** What runs at an address, what happened to it, and what it does as a client. */
 import { useMemo } from "preact/hooks";
-import { useLive, useRead } from "../api/live";
+import { useLive } from "../api/live";
 import { useMe } from "../api/me";
 import { answersOf, missingOf, type AllNodes } from "../api/node";
 import type { Page } from "../frame/frame";
@@ -42,7 +42,7 @@ export const AddressPage: Page = ({ place }) => {
   const why = asked.refusal?.status === 404 ? nothing : asked.refusal ? undefined : asked.answer;
   const client = useClient(ip);
   const greed = useGreed(ip);
-  const audit = useRead<AllNodes<{ entries: Entry[] }>>(
+  const audit = useLive<AllNodes<{ entries: Entry[] }>>(
     me.admin && ip ? "nacre/admin/audit" : undefined,
     { address: ip, limit: 50, node: "all" },
   );

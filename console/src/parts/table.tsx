@@ -206,6 +206,13 @@ function Line<Row>({
   );
 }
 
+/** Where the shown page of a list starts. Returns to the first page if this one is gone. */
+export function useOffset(found: number): [number, (offset: number) => void] {
+  const [offset, go] = useState(0);
+  if (offset > 0 && offset >= found) go(0);
+  return [offset < found ? offset : 0, go];
+}
+
 /** The pages of a long list. */
 export function Pager({
   offset,

@@ -1,6 +1,6 @@
 /** Who changed what, and what was refused? */
 import { useState } from "preact/hooks";
-import { useLive, useRead } from "../../api/live";
+import { useLive } from "../../api/live";
 import { answersOf, missingOf, type AllNodes } from "../../api/node";
 import type { Page } from "../../frame/frame";
 import { to, ungrouped } from "../../frame/place";
@@ -239,15 +239,7 @@ export const AuditPage: Page = () => {
     limit: 200,
     result: only === "refused" ? "refused" : undefined,
   };
-  const newest = useLive<AllNodes<AuditAnswer>>(
-    to === undefined ? "nacre/admin/audit" : undefined,
-    fields,
-  );
-  const older = useRead<AllNodes<AuditAnswer>>(to === undefined ? undefined : "nacre/admin/audit", {
-    ...fields,
-    to,
-  });
-  const known = to === undefined ? newest : older;
+  const known = useLive<AllNodes<AuditAnswer>>("nacre/admin/audit", { ...fields, to });
   const entries = merged(known.answer);
   const shown = entries.filter(x => fits(x, only, text.trim().toLowerCase()));
   const refused = entries.filter(x => x.result !== "ok").length;

@@ -229,7 +229,9 @@ const AllUsers: Page = ({ place }) => {
               <span class="warns">{t("Authentication is disabled.")}</span>
             )}{" "}
             {phrase(
-              "{0}, including {1}.",
+              me.companyLogin
+                ? "{0}, including {1}. Administrators with a company login are not counted."
+                : "{0}, including {1}.",
               plural(access.users.length, "user"),
               plural(admins, "administrator"),
             )}

@@ -1,5 +1,5 @@
 /** An address that uses most of a limit. */
-import { useRead } from "../../api/live";
+import { useLive } from "../../api/live";
 import { answersOf, type AllNodes } from "../../api/node";
 import { to } from "../../frame/place";
 import { Section } from "../../parts/basics";
@@ -22,7 +22,7 @@ export interface Greed {
 const interestingPart = 0.1;
 
 export function useGreed(ip: string): Greed | undefined {
-  const { answer } = useRead<AllNodes<{ limits: Limit[] }>>(ip ? "nacre/admin/limits" : undefined, {
+  const { answer } = useLive<AllNodes<{ limits: Limit[] }>>(ip ? "nacre/admin/limits" : undefined, {
     node: "all",
   });
   for (const { answer: own } of answersOf(answer))

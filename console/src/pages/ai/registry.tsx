@@ -1,6 +1,6 @@
 /** Which MCP servers, agents, prompts, skills and AgentSpecs does a namespace have? */
 import type { ComponentChildren, VNode } from "preact";
-import { useLive, useRead } from "../../api/live";
+import { useLive } from "../../api/live";
 import { hasPermissionIn, useMe } from "../../api/me";
 import type { Page } from "../../frame/frame";
 import { namespaceOf } from "../../frame/place";
@@ -139,7 +139,7 @@ function Server(props: { namespace: string; name: string }) {
 }
 
 function Agent({ namespace, name }: { namespace: string; name: string }) {
-  const known = useRead<AgentCard>("v3/console/ai/a2a", {
+  const known = useLive<AgentCard>("v3/console/ai/a2a", {
     namespaceId: namespace,
     agentName: name,
   });

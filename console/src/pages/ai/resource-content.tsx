@@ -1,5 +1,5 @@
 /** The content of one version. It comes from strangers, so it is only ever shown as plain text. */
-import { useRead } from "../../api/live";
+import { useLive, useRead } from "../../api/live";
 import { Section } from "../../parts/basics";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
@@ -40,7 +40,7 @@ const asText = (x: unknown): string =>
   typeof x === "string" ? x : x === undefined || x === null ? "" : JSON.stringify(x);
 
 export function PromptContent({ of, version }: Props) {
-  const known = useRead<PromptAnswer>(callOf(of.kind, "/version"), fieldsOf(of, { version }));
+  const known = useLive<PromptAnswer>(callOf(of.kind, "/version"), fieldsOf(of, { version }));
   if (!known.answer) return <Waiting of={known} />;
   const { template, variables } = known.answer;
   return (

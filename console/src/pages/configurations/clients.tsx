@@ -5,7 +5,7 @@ import { useLive } from "../../api/live";
 import type { AllNodes } from "../../api/node";
 import { AddressLink, classes, NodeLink, Notice, State, type Kind } from "../../parts/basics";
 import { Share } from "../../parts/signs";
-import { Pager, Table } from "../../parts/table";
+import { Pager, Table, useOffset } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { number, sentence, t } from "../../words/language";
 import { useCalmRows } from "../services/hooks";
@@ -89,7 +89,6 @@ const contains = (x: Client, text: string): boolean =>
 
 function ClientTable({ clients }: { clients: Client[] }) {
   const [text, search] = useState("");
-  const [offset, go] = useState(0);
   const wanted = text.trim().toLowerCase();
   const found = clients.filter(x => contains(x, wanted));
   // Late ones first. The order is made once, so that no row moves when a client gets the version.
@@ -97,7 +96,7 @@ function ClientTable({ clients }: { clients: Client[] }) {
     (a, b) => order.indexOf(holdingOf(a)) - order.indexOf(holdingOf(b)),
   );
   const rows = useCalmRows(sorted, x => x.id, wanted);
-  const start = offset < rows.length ? offset : 0;
+  const [start, go] = useOffset(rows.length);
   const hasApps = clients.some(x => x.app);
   return (
     <div class="stack">

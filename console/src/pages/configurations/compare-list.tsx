@@ -8,7 +8,7 @@ import { Act } from "../../parts/act";
 import { Choice, Head, Name, quoted, State, Terminal, When } from "../../parts/basics";
 import { openDialog, say } from "../../parts/dialog";
 import { namespaceName } from "../../parts/namespace";
-import { Pager, Table } from "../../parts/table";
+import { Pager, Table, useOffset } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { number, phrase, plural, sentence, t } from "../../words/language";
 import { useCalmRows } from "../services/hooks";
@@ -155,7 +155,7 @@ export function CompareList({ left, right, sides }: Props) {
 }
 
 function ComparedTable({ rows, left, right }: { rows: Compared[]; left: string; right: string }) {
-  const [offset, turn] = useState(0);
+  const [offset, turn] = useOffset(rows.length);
   const sides = { left, right };
   return (
     <>

@@ -19,7 +19,7 @@ import {
 } from "../../parts/basics";
 import { Ask, openDialog, say } from "../../parts/dialog";
 import { namespaceName } from "../../parts/namespace";
-import { Pager, Table } from "../../parts/table";
+import { Pager, Table, useOffset } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { number, phrase, plural, sentence, t } from "../../words/language";
 import { useNeedsReview } from "../review/model";
@@ -53,13 +53,12 @@ function StateOf({ clients, state }: { clients: Client[]; state: Everywhere }) {
 }
 
 function Addresses({ addresses, state }: { addresses: string[]; state: Everywhere }) {
-  const [offset, turn] = useState(0);
   const listening = byAddress(state.clients);
   const at = (x: string) => listening.get(x) ?? [];
   const all = addresses.includes("*") ? [...listening.keys()] : addresses;
   // Those without a listener must be on the first page.
   const rows = [...all].sort((a, b) => Number(listening.has(a)) - Number(listening.has(b)));
-  const start = offset < rows.length ? offset : 0;
+  const [start, turn] = useOffset(rows.length);
   if (rows.length === 0) return null;
   return (
     <>

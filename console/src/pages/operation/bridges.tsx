@@ -1,5 +1,5 @@
 /** Can applications move between Nacos and nacre? */
-import { useLive, useRead } from "../../api/live";
+import { useLive } from "../../api/live";
 import { change, type AllNodes } from "../../api/node";
 import type { Page } from "../../frame/frame";
 import { AdminAct } from "../../parts/admin";
@@ -143,7 +143,7 @@ interface NacosClients {
 }
 
 function ClientsOfNacos({ of: bridge }: { of: BridgeState }) {
-  const known = useRead<NacosClients>(`${path}/clients`, { name: bridge.name });
+  const known = useLive<NacosClients>(`${path}/clients`, { name: bridge.name });
   return (
     <Section title={t("Applications still using Nacos")}>
       {!known.answer ? (

@@ -1,6 +1,7 @@
 /** Finds out whether all nodes have the same instances of a service. */
 import { useState } from "preact/hooks";
-import { get, Refusal } from "../../api/node";
+import { useLive } from "../../api/live";
+import type { Fields } from "../../api/node";
 import { namespaceNow, ungrouped } from "../../frame/place";
 import { NodeLink, Section, ServiceLink, State } from "../../parts/basics";
 import { namespaceName } from "../../parts/namespace";
@@ -20,26 +21,16 @@ interface Difference {
 
 export function CompareNodes({ differing }: { differing: Differing | undefined }) {
   const [name, write] = useState("");
-  const [result, set] = useState<Difference | string>();
-  const compare = async () => {
-    try {
-      set(
-        await get<Difference>("nacre/admin/cluster/diff", {
-          service: name,
-          namespaceId: namespaceNow(),
-        }),
-      );
-    } catch (failed) {
-      set(failed instanceof Refusal ? failed.message : String(failed));
-    }
-  };
+  const [compared, compare] = useState<Fields>();
+  const known = useLive<Difference>(compared && "nacre/admin/cluster/diff", compared);
+  const result = known.answer ?? known.refusal?.message;
   return (
     <Section title={t("Compare a service across nodes")}>
       <form
         class="row"
         onSubmit={e => {
           e.preventDefault();
-          void compare();
+          compare({ service: name, namespaceId: namespaceNow() });
         }}
       >
         <input

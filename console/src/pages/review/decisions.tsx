@@ -1,9 +1,10 @@
 /** Approves, rejects or withdraws a draft. */
 import { useState } from "preact/hooks";
 import { draftsPath } from "../../api/answers";
+import { useLive } from "../../api/live";
 import { change } from "../../api/node";
 import { changeSeen } from "../../api/unchanged";
-import { Command } from "../../parts/basics";
+import { Command, State } from "../../parts/basics";
 import { Ask, say } from "../../parts/dialog";
 import { namespaceName } from "../../parts/namespace";
 import { clock, sentence, t } from "../../words/language";
@@ -17,6 +18,8 @@ export function ApproveDialog({ draft }: { draft: ComparedDraft }) {
   const { id, digest, dataId } = draft;
   const time = usePublishTime(t("Now"), draft.publishAt);
   const { isBroken } = useDraftSyntax(draft);
+  const now = useLive<DraftRow>(`${draftsPath}/comparison`, { id }).answer ?? draft;
+  const isOver = now.state !== "pending" || now.outdated;
   const act = async () => {
     const fields = { id, publishAt: time.at };
     const seen = { name: dataId, versions: [digest] };
@@ -39,13 +42,16 @@ export function ApproveDialog({ draft }: { draft: ComparedDraft }) {
       confirm={isBroken ? t("Approve anyway") : t("Approve")}
       kind={isBroken ? "harm" : "main"}
       isWide
-      isReady={time.isReady}
+      isReady={time.isReady && !isOver}
       act={act}
     >
       <p class="strong">{proposalText(draft)}</p>
       <DraftChanges draft={draft} isFirst />
       {time.field}
       <Command text={`nacre drafts approve ${id}`} />
+      <p role="status" hidden={!isOver}>
+        <State kind="fails">{t("This draft can no longer be approved.")}</State>
+      </p>
     </Ask>
   );
 }

@@ -3,7 +3,7 @@ import { useMemo, useState } from "preact/hooks";
 import { useLive } from "../../api/live";
 import { useMe } from "../../api/me";
 import { useStuck } from "../../parts/act";
-import { Pager } from "../../parts/table";
+import { Pager, useOffset } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { number, phrase, sentence, t } from "../../words/language";
 import { goneOf } from "./answer";
@@ -128,7 +128,7 @@ function Found({
   const me = useMe();
   const stuck = useStuck();
   const [chosen, choose] = useState<ReadonlySet<string>>(new Set());
-  const [offset, go] = useState(0);
+  const [offset, go] = useOffset(instances.length);
   const calm = useCalmRows(inOrder(instances), keyOf, text);
   const events = useMemo(() => eventsByAddress(why.history), [why.history]);
   const isPersistent = why.instances.some(x => !x.ephemeral);

@@ -1,7 +1,7 @@
 /** Whether all nodes have the same instances. */
-import { useRead } from "../../api/live";
+import { useLive } from "../../api/live";
 import { useMe } from "../../api/me";
-import { Button, NodeLink, Section, State } from "../../parts/basics";
+import { NodeLink, Section, State } from "../../parts/basics";
 import { Table, type Column } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { number, sentence, t } from "../../words/language";
@@ -42,7 +42,7 @@ interface Comparison {
 
 export function NodesPart({ service, why }: { service: ServiceId; why: Why }) {
   const me = useMe();
-  const comparison = useRead<Comparison>("nacre/admin/cluster/diff", {
+  const comparison = useLive<Comparison>("nacre/admin/cluster/diff", {
     service: fullName(service),
     namespaceId: service.namespace,
   });
@@ -62,12 +62,9 @@ export function NodesPart({ service, why }: { service: ServiceId; why: Why }) {
   };
   return (
     <section class="stack" aria-label={t("Nodes")}>
-      <div class="row apart">
-        <p>
-          <Result of={answer} />
-        </p>
-        <Button onClick={comparison.again}>{t("Compare again")}</Button>
-      </div>
+      <p>
+        <Result of={answer} />
+      </p>
       <Table
         label={t("Nodes")}
         columns={columns(self.node)}

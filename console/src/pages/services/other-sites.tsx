@@ -1,8 +1,7 @@
 /** The instances that other sites have of a service. */
-import { useState } from "preact/hooks";
 import { Section } from "../../parts/basics";
 import { leftOutCount, SiteState } from "../../parts/sites";
-import { Pager, Table } from "../../parts/table";
+import { Pager, Table, useOffset } from "../../parts/table";
 import { number, phrase, plural, sentence, t } from "../../words/language";
 import type { ServiceSites } from "./answers";
 
@@ -37,8 +36,8 @@ export const UsedSites = ({ of: sites }: { of: ServiceSites }) => (
 );
 
 export function OtherSites({ of: sites }: { of: ServiceSites }) {
-  const [offset, go] = useState(0);
   const rows = sites.others.flatMap(site => site.instances.map(x => ({ ...x, site })));
+  const [offset, go] = useOffset(rows.length);
   return (
     <Section title={t("At other sites")}>
       <p class="soft">

@@ -149,6 +149,8 @@ export const access: Readonly<Record<string, string>> = {
   "Access to": "可访问",
   "No namespace yet": "暂不授权",
   Permission: "权限",
+  "{0}, including {1}. Administrators with a company login are not counted.":
+    "{0}，其中 {1}。使用公司账号登录的管理员未计入。",
   "{0}, including {1}.": "{0}，其中 {1}。",
   administrator: "个管理员",
   denied: "被拒绝",

@@ -63,6 +63,7 @@ export const review = {
   "Draft {0} was approved and published": "草稿 {0} 已批准并发布",
   Reject: "驳回",
   "Reject…": "驳回…",
+  "This draft can no longer be approved.": "此草稿已无法批准。",
   "Reject draft {0}?": "驳回草稿 {0}？",
   "Reason (shown to the author)": "驳回原因（供提交人查看）",
   "Draft {0} was rejected": "草稿 {0} 已驳回",

@@ -105,7 +105,6 @@ export const services: Readonly<Record<string, string>> = {
   "This node runs in standalone mode, so there is nothing to compare.": "单机模式，无需比较。",
   "Persistent instances are replicated by Raft, so they are the same on all nodes.":
     "持久化实例的每次变更都由各节点共同确认，因此所有节点一致。",
-  "Compare again": "重新比较",
   "All {0} nodes have the same instances.": "{0} 个节点均已响应，实例一致。",
   "Only {0} of {1} nodes responded. No differences were found.":
     "{1} 个节点中有 {0} 个响应，它们的实例一致。",

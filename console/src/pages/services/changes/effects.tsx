@@ -1,6 +1,6 @@
 /** What a change would do, as the node predicts it. */
 import { useEffect, useState } from "preact/hooks";
-import { useRead } from "../../../api/live";
+import { useLive } from "../../../api/live";
 import { change } from "../../../api/node";
 import { classes, State } from "../../../parts/basics";
 import { number, phrase, plural, sentence, t } from "../../../words/language";
@@ -153,7 +153,7 @@ function reachesProtection({ chosen, all }: Chosen, x: Effect): boolean {
 }
 
 function Subscribers({ of: service }: { of: ServiceId }) {
-  const { answer } = useRead<SubscriberCounts>("nacre/admin/services/subscribers", {
+  const { answer } = useLive<SubscriberCounts>("nacre/admin/services/subscribers", {
     service: fullName(service),
     namespaceId: service.namespace,
     node: "all",
