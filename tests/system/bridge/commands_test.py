@@ -124,9 +124,9 @@ def lose_the_only_configuration(site):
 
 
 def finish(site, ip):
-    site.await_status("Nacos can't be stopped yet: it has 1 client")
+    site.await_status("clients: Nacos has 1 client")
     expect(site, "clients", ip)
-    expect(site, "finish", "not finished: 1 client", UNHEALTHY)
+    expect(site, "finish", "clients: Nacos has 1 client", UNHEALTHY)
     site.register(site.nodes[0], ip)
     site.deregister(site.nacos, ip)
     site.await_status("Nacos can be stopped after")

@@ -1,47 +1,142 @@
-"""`nacre bridge finish` of this build, with nodes of the previous release. Another nacre plays Nacos."""
+"""Verdicts while a cluster with a bridge is upgraded, with the commands of both releases. Another nacre plays Nacos."""
 
+import sys
+
+from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.nodes import CONFIGS
+from tests.harness.processes import PROCESSES
 from tests.harness.program import main
 from tests.harness.releases import add_previous, install_previous
+from tests.harness.sdk import Sdk
+from tests.harness.users import create_admin
+from tests.system.bridge.site import READY, UNHEALTHY
+from tests.system.bridge.verdicts import BRIDGES, Move
 from tests.system.cluster.growth import grow_without_the_third
 
 WARNING = "warning: removals of configurations in Nacos still follow"
+NEED_A_VERDICT = (["bridge", "status"], ["bridge", "finish"], ["bridge", "finish", "--yes"],
+                  ["bridge", "remove", "--yes"], ["users", "callers"], ["configs", "missing"],
+                  ["connections", "--apps"])
 
 
-def bridge(run, node, *words):
-    """Runs this build, whichever release the node has. @returns the output"""
-    status, output = run.node("operator").attempt("bridge", *words, "--server", node.port)
-    check_equal(status, 0, f"exit status of {words}: {output}")
+def command(run, binary, node, *words, status=0):
+    """Runs this program, whichever release the node has. @returns the output"""
+    operator = run.node("operator")
+    operator.binary = str(binary)
+    seen, output = operator.attempt(*words, "--server", node.port)
+    check_equal(seen, status, f"exit status of {words}: {output}")
     return output
 
 
+def upgrade(run, node):
+    node.stop()
+    node.binary = run.nacre
+    node.start(same_data=True)
+
+
+def started(run, **settings):
+    move = Move(run, 3)
+    for node in move.nodes:
+        node.binary = str(run.options.previous)
+    move.start(**settings)
+    return move
+
+
+def test_commands_never_succeed_without_a_verdict(run):
+    move = started(run)
+    for words in (*NEED_A_VERDICT, ["bridge", "add", move.link.url, "--name", "second"]):
+        output = command(run, run.nacre, move.node, *words, status=1)
+        check("gives no verdict, because it runs 0.2.0" in output or "It may be older" in output, f"{words}: {output}")
+    states = [(x["name"], x["finished"]) for x in move.node.get(BRIDGES)["bridges"]]
+    check_equal(states, [("nacos", False)], "the bridges")
+    # The package drains the old node with the new command.
+    check("can be stopped" in command(run, run.nacre, move.node, "drain", "--wait"), "the drain")
+
+
+def test_a_new_node_judges_the_reports_of_old_members(run):
+    move = started(run, in_nacos=["nacos.core.param.check.enabled=false"])
+    old = move.nodes[1]
+    upgrade(run, move.node)
+    move.await_obstacles()
+    check(READY in move.command("status"), "the status")
+    Sdk(old, app="shop").listen("absent")
+    check("shop" in command(run, run.nacre, move.node, "connections", "--apps"), "the application of an old member")
+    check("absent" in command(run, run.nacre, move.node, "configs", "missing"), "what its client waits for")
+    for name in ("wanted", "other"):
+        old.publish(name, "text")
+    found = wait_for(lambda: move.node.get("/nacre/admin/audit", node="all", text="WANTED")["joined"]["entries"],
+                     "the entry is written")
+    check_equal({x["parameters"].get("dataId") for x in found}, {"wanted"}, "what an old member has found")
+
+    move.nacos.publish("订单.yaml", "a: 1")
+    move.compare()
+    move.check_all_refuse("configs-refused")
+    check("Nacos can be stopped" in move.command("finish", "--waive", "configs-refused"), "the end")
+
+
+def test_old_commands_work_with_new_nodes(run):
+    move = Move(run, 3)
+    move.start()
+    move.await_obstacles()
+
+    def old(*words, status=0):
+        return command(run, run.options.previous, move.node, *words, status=status)
+
+    Sdk(move.nodes[1], app="shop").listen("absent")
+    check("shop" in old("connections", "--apps") and "absent" in old("configs", "missing"), "the lists")
+    check("/bridges" in old("audit"), "the audit log")
+    check(READY in old("bridge", "status"), "the status")
+    client = Sdk(move.nacos)
+    check("1 client" in old("bridge", "finish", status=UNHEALTHY), "the refusal")
+    client.close()
+    move.await_obstacles()
+    check("Nacos can be stopped" in old("bridge", "finish"), "the end")
+    old("bridge", "remove", "--yes")
+    create_admin(move.node)
+    check("may be missing" in old("users", "callers", status=1), "the callers")
+    check("can be stopped" in old("drain", "--wait"), "the drain")
+
+
 def check_finish(run, node, is_recorded):
-    output = bridge(run, node, "finish", "--yes")  # a member is missing
+    output = command(run, run.nacre, node, "bridge", "finish", "--yes")  # a member is missing
     check_equal(WARNING in output, not is_recorded, f"whether there is a warning in:\n{output}")
     check("Nacos can be stopped" in output, output)
-    states = [x["finished"] for x in node.get("/nacre/admin/bridges")["bridges"]]
+    states = [x["finished"] for x in node.get(BRIDGES)["bridges"]]
     check_equal(states, [is_recorded], "whether the node has recorded the end")
 
 
-def test(run):
+def test_finish_warns_if_an_old_member_cannot_record_the_end(run):
     nacos, first = run.node("nacos"), run.node("first")
     first.binary = str(run.options.previous)
     nacos.start()
     first.start()
     nacos.publish("a", "text")
-    bridge(run, first, "add", f"http://{nacos.address}")
+    command(run, first.binary, first, "bridge", "add", f"http://{nacos.address}")
     wait_for(lambda: first.request("GET", CONFIGS, dataId="a", group="G") == (200, "text"), "nacre has the copy")
-    nodes = grow_without_the_third(run, first)
+    _, second = grow_without_the_third(run, first)
+    upgrade(run, first)
     check_finish(run, first, is_recorded=False)
-
-    # The remedy of the warning.
-    for node in nodes:
-        node.stop()
-        node.binary = run.nacre
-        node.start(same_data=True)
+    upgrade(run, second)  # the remedy of the warning
     check_finish(run, first, is_recorded=True)
 
 
+def add_options(parser):
+    add_previous(parser)
+    add_names(parser)
+
+
+def test(run):
+    def play(case):
+        first_log = len(run.logs)
+        try:
+            case(run)
+            run.close_logs(run.logs[first_log:])
+        finally:
+            PROCESSES.kill_all()
+
+    run_cases(cases_of(sys.modules[__name__], names=run.options.names), play)
+
+
 if __name__ == "__main__":
-    main(test, __doc__, add_previous, install_previous)
+    main(test, __doc__, add_options, install_previous)

@@ -24,7 +24,7 @@ def a_node_is_killed(site, wanted):
 def the_link_is_cut(site, wanted, cut_s):
     copies = {x for x in wanted if x.startswith("10.1.")}
     site.link.cut()
-    site.await_status("needs attention")
+    site.await_status("-problem: ")
     gone = site.register(site.nodes[0])
     wanted |= {site.register(site.nodes[2]), site.register(site.nacos)}
     site.deregister(site.nodes[0], gone)
@@ -64,7 +64,7 @@ def a_permission_is_revoked(site, wanted):
     permission = {"role": "bridge", "resource": "*:*:*", "action": "rw"}
     site.change_access("DELETE", "permissions", **permission)
     wanted.add(site.register(site.nodes[0]))
-    site.await_status("needs attention")
+    site.await_status("-problem: ")
     site.change_access("POST", "permissions", **permission)
     site.await_all(wanted, HEALED_S, "both sides show the same with the permission")
     site.await_status(READY)
