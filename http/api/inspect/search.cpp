@@ -3,6 +3,7 @@
 #include <array>
 #include <functional>
 #include <map>
+#include <set>
 
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
@@ -15,25 +16,29 @@ namespace {
 
 /// Writes a match as JSON.
 using write_match = std::function<void(json_writer&)>;
+using match_list = std::vector<write_match>;
 
-/// The matches of one kind.
-struct kind_matches {
-  std::vector<write_match> starting;
-  std::vector<write_match> containing;
-};
+/// How well a name matches, the best first.
+enum match_rank : std::uint8_t { is_equal, has_start, has_part, is_no_match };
 
-/// The IP address in a text such as `10.0.0.1:80`, `10.0.` or `[::1]:80`. Empty if it can't be one.
-/// The text must have a dot or a colon: names with digits shouldn't make a search read all
-/// instances.
-std::string_view part_of_address(std::string_view text) {
+template <class T>
+using by_rank = std::array<T, is_no_match>;
+
+match_rank rank_of(std::string_view name, std::string_view text) {
+  auto place = find_ignore_case(name, text);
+  if (place != 0)
+    return place == name.npos ? is_no_match : has_part;
+  return name.size() == text.size() ? is_equal : has_start;
+}
+
+/// The host in a text such as `10.0.0.1:80`, `10.0.`, `db:3306` or `[::1]:80`.
+std::string_view host_in(std::string_view text) {
   if (text.starts_with('['))
-    text = text.substr(1, text.find(']') - 1);
-  else if (text.find('.') < text.find(':'))
-    text = text.substr(0, text.find(':'));
-  bool is_address = text.find_first_of(".:") != text.npos
-                    && text.find_first_of("0123456789") != text.npos
-                    && text.find_first_not_of("0123456789abcdefABCDEF.:") == text.npos;
-  return is_address ? text : std::string_view();
+    return text.substr(1, text.find(']') - 1);
+  auto colon = text.find(':');
+  bool has_port =
+    colon != text.npos && text.find_first_not_of("0123456789", colon + 1) == text.npos;
+  return has_port ? text.substr(0, colon) : text;
 }
 
 /// One search. Names are compared in place, and only matches that may be part of the answer are
@@ -44,18 +49,22 @@ public:
     : node_(c.context()),
       rights_(rights_of(c)),
       name_(split_grouped_name(text).name),
-      address_(part_of_address(text)),
+      text_(text),
+      address_(host_in(text)),
       only_namespace_(c.optional("namespaceId")),
       limit_(limit) {}
 
   void run(json_writer& out) {
     find_services();
     find_configs();
-    if (!address_.empty())
-      find_addresses();
     find_namespaces();
-    write(out, &kind_matches::starting);
-    write(out, &kind_matches::containing);
+    bool wants_addresses = may_be_address();
+    if (wants_addresses)
+      find_addresses();
+    find_removed(wants_addresses);
+    add_addresses();
+    for (auto rank : {is_equal, has_start, has_part})
+      write(out, rank);
   }
 
 private:
@@ -63,51 +72,58 @@ private:
     return only_namespace_.empty() || namespace_id == only_namespace_;
   }
 
-  bool has_room(std::size_t place) const {
-    return (place == 0 ? kind_->starting : kind_->containing).size() < limit_;
+  bool has_room(match_rank rank) const {
+    return rank != is_no_match && (*kind_)[rank].size() < limit_;
   }
 
-  /// @param place where the text is in the name
-  void add(std::size_t place, write_match x) {
-    (place == 0 ? kind_->starting : kind_->containing).push_back(std::move(x));
+  void add(match_rank rank, write_match x) { (*kind_)[rank].push_back(std::move(x)); }
+
+  /// A word that matches a name, or a mere number, shouldn't make a search read all instances.
+  bool may_be_address() const {
+    auto is_empty = [](auto& kind) { return std::ranges::all_of(kind, &match_list::empty); };
+    return address_.find_first_not_of("0123456789") != address_.npos
+           && (text_.find_first_of(".:") != text_.npos || std::ranges::all_of(kinds_, is_empty));
+  }
+
+  void add_service(match_rank rank, const service_ref& key) {
+    add(rank, [&directory = node_.naming.directory, key](json_writer& out) {
+      auto view = directory.find(key->view());
+      out.field("kind", "service")
+        .field("namespaceId", key->namespace_id)
+        .field("groupName", key->group)
+        .field("name", key->name)
+        .field("instances", view ? view->instances : 0);
+    });
   }
 
   void find_services() {
     kind_ = &kinds_[0];
     auto& directory = node_.naming.directory;
     for (auto& id : directory.namespaces())
-      if (is_wanted(id) && has_room(0))
+      if (is_wanted(id) && has_room(is_equal))
         directory.for_each_listed({id, "", ""}, [&](const service_ref& key) {
-          auto place = find_ignore_case(key->name, name_);
-          if (place == std::string_view::npos || !has_room(place) || !rights_.may_read(key->view()))
-            return true;
-          add(place, [&directory, key](json_writer& out) {
-            auto view = directory.find(key->view());
-            out.field("kind", "service")
-              .field("namespaceId", key->namespace_id)
-              .field("groupName", key->group)
-              .field("name", key->name)
-              .field("instances", view ? view->instances : 0);
-          });
-          return has_room(0);
+          if (auto rank = rank_of(key->name, name_);
+              has_room(rank) && rights_.may_read(key->view()))
+            add_service(rank, key);
+          return has_room(is_equal);
         });
   }
 
   void find_configs() {
     kind_ = &kinds_[1];
     node_.configs.table.for_each([&](const config_entry_ptr& x) {
-      auto place = find_ignore_case(x->key.data_id, name_);
-      if (place == std::string_view::npos || !has_room(place) || !x->formal
-          || !is_wanted(x->key.namespace_id) || !rights_.may_read(x->key))
+      auto rank = rank_of(x->key.data_id, name_);
+      if (!has_room(rank) || !x->formal || !is_wanted(x->key.namespace_id)
+          || !rights_.may_read(x->key))
         return true;
-      add(place, [x](json_writer& out) {
+      add(rank, [x](json_writer& out) {
         out.field("kind", "configuration")
           .field("namespaceId", x->key.namespace_id)
           .field("groupName", x->key.group)
           .field("dataId", x->key.data_id)
           .field("type", x->formal.type());
       });
-      return has_room(0);
+      return has_room(is_equal);
     });
   }
 
@@ -115,29 +131,29 @@ private:
   struct found_address {
     std::size_t services = 0;
     const service_view* last = nullptr;
+    bool is_client = false;
   };
-  using address_map = std::map<std::string, found_address, std::less<>>;
 
   /// Null if the address doesn't match, or if there are enough others.
-  found_address* address_entry(std::string_view ip) {
-    auto place = ip.find(address_);
-    if (place == ip.npos)
+  found_address* address_entry(std::string_view address) {
+    auto host = address.starts_with('[') ? host_in(address) : address;
+    auto rank = rank_of(host, address_);
+    if (rank == is_no_match)
       return nullptr;
-    auto& all = place == 0 ? starting_addresses_ : containing_addresses_;
-    if (auto known = all.find(ip); known != all.end())
+    auto& all = addresses_[rank];
+    if (auto known = all.find(host); known != all.end())
       return &known->second;
-    return all.size() < limit_ ? &all[std::string(ip)] : nullptr;
+    return all.size() < limit_ ? &all[std::string(host)] : nullptr;
   }
 
   /// Visits all instances, because their services are counted.
   void find_addresses() {
-    kind_ = &kinds_[2];
     auto views = node_.naming.directory.listed_views(only_namespace_);
     for (auto& view : views) {
       std::optional<bool> is_visible;
       view->publications.for_each([&](const publication_ptr& x) {
         for (auto& one : x->instances) {
-          if (one.ip.view().find(address_) == std::string_view::npos)
+          if (rank_of(one.ip, address_) == is_no_match)
             continue;
           if (!is_visible)
             is_visible = rights_.may_read(view->key->view());
@@ -149,23 +165,53 @@ private:
     }
     // As in the list of connections, only administrators see clients without services.
     if (rights_.is_unlimited() && only_namespace_.empty())
-      node_.connections.table.for_each(
-        [&](const connection_ptr& x) { address_entry(x->info.client_ip); });
-    for (auto* all : {&starting_addresses_, &containing_addresses_})
-      for (auto& [ip, found] : *all)
-        add(all == &starting_addresses_ ? 0 : 1,
-            [address = ip, services = found.services](json_writer& out) {
-              out.field("kind", "address").field("address", address).field("services", services);
-            });
+      node_.connections.table.for_each([&](const connection_ptr& x) {
+        if (auto* found = address_entry(x->info.client_ip))
+          found->is_client = true;
+      });
+  }
+
+  /// Services and addresses that only the history still knows.
+  void find_removed(bool wants_addresses) {
+    kind_ = &kinds_[0];
+    std::set<const service_key*> seen;
+    auto removals = node_.naming.history.find([&](const service_ref& key, const change_event& x) {
+      return x.what == change_kind::removed && is_wanted(key->namespace_id)
+             && ((rank_of(key->name, name_) != is_no_match && seen.insert(key.get()).second)
+                 || (wants_addresses && rank_of(instances_of(x), address_) != is_no_match));
+    });
+    for (auto& [key, x] : removals) {
+      if (!rights_.may_read(key->view()))
+        continue;
+      if (auto rank = rank_of(key->name, name_); has_room(rank) && seen.erase(key.get()) > 0)
+        if (auto view = node_.naming.directory.find(key->view());
+            !(view && view->listed) && node_.naming.had_instances(key->view()))
+          add_service(rank, key);
+      auto instances = wants_addresses ? instances_of(x) : std::string();
+      for (auto one : split(instances, ','))
+        address_entry(one.substr(0, one.rfind(':')));
+    }
+  }
+
+  void add_addresses() {
+    kind_ = &kinds_[2];
+    for (auto rank : {is_equal, has_start, has_part})
+      for (auto& x : addresses_[rank])
+        add(rank, [&x](json_writer& out) {
+          out.field("kind", "address")
+            .field("address", x.first)
+            .field("services", x.second.services);
+          if (x.second.services == 0 && !x.second.is_client)
+            out.field("removed", true);
+        });
   }
 
   void find_namespaces() {
     kind_ = &kinds_[3];
     for (auto& x : known_namespaces(node_)) {
-      auto place = std::min(find_ignore_case(x.id, name_), find_ignore_case(x.name, name_));
-      if (place != std::string_view::npos && has_room(place) && is_wanted(x.id)
-          && content_for(node_, rights_, x.id).is_visible)
-        add(place, [x](json_writer& out) {
+      auto rank = std::min(rank_of(x.id, name_), rank_of(x.name, name_));
+      if (has_room(rank) && is_wanted(x.id) && content_for(node_, rights_, x.id).is_visible)
+        add(rank, [x](json_writer& out) {
           out.field("kind", "namespace").field("namespaceId", x.id).field("name", x.name);
         });
     }
@@ -173,12 +219,12 @@ private:
 
   /// Takes one match of each kind in turn, so that many services don't hide a configuration, and
   /// writes them by kind.
-  void write(json_writer& out, std::vector<write_match> kind_matches::*part) {
+  void write(json_writer& out, match_rank rank) {
     std::array<std::size_t, 4> taken{};
     for (bool has_more = true; has_more;) {
       has_more = false;
       for (std::size_t i = 0; i < kinds_.size(); ++i)
-        if (written_ < limit_ && taken[i] < (kinds_[i].*part).size()) {
+        if (written_ < limit_ && taken[i] < kinds_[i][rank].size()) {
           ++taken[i];
           ++written_;
           has_more = true;
@@ -187,7 +233,7 @@ private:
     for (std::size_t i = 0; i < kinds_.size(); ++i)
       for (std::size_t k = 0; k < taken[i]; ++k) {
         out.begin_object();
-        (kinds_[i].*part)[k](out);
+        kinds_[i][rank][k](out);
         out.end_object();
       }
   }
@@ -196,14 +242,14 @@ private:
   const read_rights rights_;
   /// The text without a group: people also paste `group@@name`.
   const std::string_view name_;
+  const std::string_view text_;
   const std::string_view address_;
   const std::string_view only_namespace_;
   const std::size_t limit_;
-  std::array<kind_matches, 4> kinds_;
+  std::array<by_rank<match_list>, 4> kinds_;
   /// The kind that is being searched.
-  kind_matches* kind_ = nullptr;
-  address_map starting_addresses_;
-  address_map containing_addresses_;
+  by_rank<match_list>* kind_ = nullptr;
+  by_rank<std::map<std::string, found_address, std::less<>>> addresses_;
   std::size_t written_ = 0;
 };
 

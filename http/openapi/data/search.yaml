@@ -1,6 +1,6 @@
 # The search, the latest changes, and explanations.
 parameters:
-  text: {type: string, example: shop, description: A part of a name or an IP address.}
+  text: {type: string, example: shop, description: "A part of a name or an address. Exact matches come first."}
   limit.matches: {type: integer, default: 10, description: "How many matches to return, from 1 to 100."}
   limit.changes: {type: integer, default: 20, description: "How many changes to return, at most 500."}
   address: {type: string, description: "Only changes that came from this IP address, or concern its instances."}

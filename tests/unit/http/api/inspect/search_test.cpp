@@ -92,6 +92,42 @@ TEST_CASE("a part of an IP address finds it, with the number of its services") {
   CHECK(found(node, "14").empty()); // could be a part of any name
 }
 
+TEST_CASE("an exact match comes first, however many names start with it") {
+  http_node node;
+  for (int i = 0; i < 5; ++i)
+    node.register_instance("app" + std::to_string(i), "10.0.0.1" + std::to_string(i));
+  node.register_instance("late", "10.0.0.1");
+  node.settle();
+  publish(node, "app");
+  CHECK(found(node, "app&limit=1") == "configuration:app");
+  CHECK(found(node, "10.0.0.1&limit=1") == "address:10.0.0.1(1)");
+}
+
+TEST_CASE("a search finds host names") {
+  http_node node;
+  node.register_instance("shop", "mysql-0.example.test");
+  node.settle();
+  for (const auto* text : {"mysql", "MySQL-0.example", "mysql-0.example.test:80"})
+    CHECK(found(node, text) == "address:mysql-0.example.test(1)");
+}
+
+TEST_CASE("a search finds addresses and services that have expired") {
+  using namespace std::chrono_literals;
+  node_with_users node({{"nacos", {}}, {"bob", {{"n1:*:*", "r"}}}});
+  node.register_instance("shop", "10.0.0.1");
+  node.register_instance("shop", "10.0.0.2");
+  node.advance(180s, 1s);
+  REQUIRE_FALSE(node.find("shop"));
+  node.register_instance("shop-new", "10.0.0.11");
+  node.settle();
+  auto text = [&](const std::string& x) { return node.read_as("nacos", path + x); };
+  CHECK(found_in(text("10.0.0.1")) == "address:10.0.0.1(0) address:10.0.0.11(1)");
+  CHECK(text("10.0.0.1:80&limit=1").ends_with(R"("10.0.0.1","services":0,"removed":true}]})"));
+  CHECK(found_in(text("sho")) == "service:shop-new service:shop");
+  for (const auto* x : {"10.0.0.1", "shop"})
+    CHECK(found_in(node.read_as("bob", path + x)).empty());
+}
+
 TEST_CASE("callers find only what they may read") {
   node_with_users node({{"nacos", {}},
                         {"ann", {{"public:DEFAULT_GROUP:naming/shop", "r"}}},
