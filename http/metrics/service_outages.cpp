@@ -47,7 +47,9 @@ std::vector<service_view_ptr> unavailable_services(const node_context& node) {
     return x.has_instances() || !x.subscribers.empty() || (x.listed && x.changed_at > recently);
   });
   std::erase_if(views, [&](const service_view_ptr& x) {
-    return has_live_instance(*x) || !(x->listed || is_missed(node, *x));
+    // Operators create services in advance, to give them settings.
+    bool is_prepared = !x->has_instances() && !node.naming.had_instances(x->key->view());
+    return has_live_instance(*x) || is_prepared || !(x->listed || is_missed(node, *x));
   });
   return views;
 }

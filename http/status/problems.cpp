@@ -1,6 +1,7 @@
 #include "http/status/problems.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 #include "actors/base/local_fault_detector.hpp"
 #include "actors/cluster/cluster_context.hpp"
@@ -99,12 +100,7 @@ public:
     check_blocked_probes();
     add_certificate_problems(all_, node_, self_);
     check_limits();
-    if (auto count = node_.naming.unhealthy_persistent.load(); count > 0)
-      warning(
-        "unhealthy-instances", self_,
-        count == 1 ? "1 persistent instance fails its health check"
-                   : std::to_string(count) + " persistent instances fail their health checks",
-        "nacre services --unhealthy -n NAMESPACE lists their services. Start or deregister them");
+    check_persistent_instances();
     std::stable_partition(all_.begin(), all_.end(), [](auto& x) { return x.is_error; });
     return std::move(all_);
   }
@@ -115,6 +111,32 @@ private:
   }
   void warning(std::string_view name, std::string node, std::string what, std::string remedy) {
     all_.push_back({std::string(name), false, std::move(node), std::move(what), std::move(remedy)});
+  }
+
+  void check_persistent_instances() {
+    auto count = node_.naming.unhealthy_persistent.load();
+    if (count == 0)
+      return;
+    auto what = count == 1
+                  ? std::string("1 persistent instance fails its health check")
+                  : std::to_string(count) + " persistent instances fail their health checks";
+    std::string namespace_id = "NAMESPACE";
+    // Other users may not read every service.
+    if (!call_.caller || call_.caller->is_admin) {
+      auto views = node_.naming.directory.views_if(
+        [](auto& x) { return x.kind == service_kind::persistent && x.unhealthy > 0; });
+      auto first = std::ranges::min_element(views, {}, [](auto& x) {
+        return std::tie(x->key->namespace_id, x->key->group, x->key->name);
+      });
+      if (first != views.end()) {
+        what += (views.size() == 1 ? ", in the service " : ", in services such as ")
+                + (*first)->key->name;
+        namespace_id = (*first)->key->namespace_id;
+      }
+    }
+    warning("unhealthy-instances", self_, std::move(what),
+            "nacre services --unhealthy -n " + namespace_id
+              + " lists their services. Start or deregister them");
   }
 
   void check_readiness() {

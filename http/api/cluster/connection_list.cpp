@@ -122,7 +122,8 @@ largest_groups(const std::vector<connection_ptr>& all, steady_time now) {
     auto& group = groups[{x->info.app, x->info.client_version}];
     ++group.clients;
     group.without_tls += x->info.uses_tls ? 0 : 1;
-    group.silent += now - x->active.load() > silent_after ? 1 : 0;
+    bool is_inside = x->info.id.starts_with(bridge_prefix); // it never sends anything
+    group.silent += !is_inside && now - x->active.load() > silent_after ? 1 : 0;
     if (group.ips.size() < ips_max)
       group.ips.insert(x->info.client_ip);
   }

@@ -27,7 +27,7 @@ struct connected_node : http_node {
 
   connection_ptr connect(const std::string& ip, const std::string& app) {
     connection_info info;
-    info.id = std::to_string(clients.size());
+    info.id = std::string(app == "bridge" ? bridge_prefix : "") + std::to_string(clients.size());
     info.client_ip = info.remote_ip = ip;
     info.app = app;
     info.client_version = "v2";
@@ -90,6 +90,14 @@ TEST_CASE("clients are grouped by application, with those that have been silent 
        R"("ips":["10.0.0.1","10.0.0.2"]},{"app":"cart","version":"v2","clients":1,)"
        R"("withoutTls":1,"silent":0,)"
        R"("ips":["10.0.0.3"]}],"found":2})");
+}
+
+TEST_CASE("the client of a bridge is never silent") {
+  connected_node node;
+  node.connect("10.0.0.1", "bridge");
+  node.advance(11s);
+  auto groups = node.done(http_method::get, "/nacre/admin/connections/groups");
+  CHECK(groups.find(R"("clients":1,"withoutTls":1,"silent":0)") != groups.npos);
 }
 
 TEST_CASE("an answer has at most 200 groups of clients, and 12 addresses of each") {

@@ -157,6 +157,11 @@ TEST_CASE("services without a usable instance are listed, and empty ones only fo
     auto all = split(text, ' ');
     return std::set<std::string>(all.begin(), all.end());
   };
+  CHECK_FALSE(listed().contains("empty")); // it was created in advance
+  for (auto method : {post, http_method::del})
+    node.done(method,
+              "/nacos/v1/ns/instance?serviceName=empty&groupName=spare&ip=10.0.0.1&port=80");
+  node.settle();
   CHECK(listed() == std::set<std::string>{"empty", "resting", "sick"});
   node.advance(20s); // the instance of `sick` expires
   node.advance(45s);
