@@ -214,6 +214,7 @@ std::optional<reply> check_other_side(http_call& c) {
 }
 
 std::optional<reply> list_clients_of_nacos(http_call& c) {
+  c.audit = audited::refusals;
   return start_survey(c, survey_nacos::kind::clients, named_link(c));
 }
 
@@ -265,6 +266,7 @@ void with_verdict(http_call& c, const bridge_link& link, const ticket_ptr& answe
 }
 
 std::optional<reply> show_verdict(http_call& c) {
+  c.audit = audited::refusals; // the console asks every few seconds
   auto link = named_link(c);
   auto answer = c.later(report_or_error);
   with_verdict(c, link, answer, [answer](auto&, std::string json) {
