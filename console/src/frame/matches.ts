@@ -1,6 +1,6 @@
-import { useState, useEffect } from "preact/hooks";
-import type { Known } from "../api/live";
-import { get, Refusal } from "../api/node";
+import { useRef } from "preact/hooks";
+import { useLive, type Known } from "../api/live";
+import { useSettled } from "../pages/services/hooks";
 import { namespaceName } from "../parts/namespace";
 import { plural, t } from "../words/language";
 import { namespaceNow, to, toAddress, toConfig, toService } from "./place";
@@ -15,6 +15,7 @@ interface Found {
   address?: string;
   instances?: number;
   services?: number;
+  removed?: boolean;
 }
 
 export interface Match {
@@ -46,7 +47,7 @@ function rowOf(x: Found): Match {
       return {
         kind: t("Address"),
         name: x.address!,
-        side: x.services ? plural(x.services, "service") : t("client"),
+        side: x.services ? plural(x.services, "service") : x.removed ? t("removed") : t("client"),
         href: toAddress(x.address!),
       };
     case "namespace":
@@ -61,37 +62,22 @@ export const matchesMax = 100;
 
 const nameOf = (x: Found): string => (x.name ?? x.dataId ?? x.address ?? "").toLowerCase();
 
-async function findMatches(text: string, stop: AbortSignal): Promise<Match[]> {
-  const { found } = await get<{ found: Found[] }>(
-    "nacre/admin/search",
-    { text, limit: matchesMax },
-    stop,
-  );
-  const wanted = text.toLowerCase();
+/** Among equally close matches, those of the selected namespace come first. */
+function sorted(found: Found[], text: string): Match[] {
+  const wanted = text.toLowerCase().replace(/^.*@@/, "");
   const closeness = (x: Found) =>
     Number(nameOf(x) === wanted) + Number(nameOf(x).startsWith(wanted));
   const isHere = (x: Found) => Number(x.namespaceId === namespaceNow());
-  // The rest of the order is the node's: services come before configurations.
-  return found.sort((a, b) => closeness(b) - closeness(a) || isHere(b) - isHere(a)).map(rowOf);
+  return [...found].sort((a, b) => closeness(b) - closeness(a) || isHere(b) - isHere(a)).map(rowOf);
 }
 
 /** The last result, with the text that it belongs to. */
-export function useMatches(text: string): Known<Match[]> & { text: string } {
-  const [found, set] = useState<Known<Match[]> & { text: string }>({ text: "" });
-  useEffect(() => {
-    if (!text) return set({ text });
-    const stop = new AbortController();
-    // Wait for the next letter before asking the node.
-    const timer = setTimeout(() => {
-      findMatches(text, stop.signal).then(
-        answer => set({ text, answer }),
-        (refusal: unknown) => refusal instanceof Refusal && set({ text, refusal }),
-      );
-    }, 120);
-    return () => {
-      clearTimeout(timer);
-      stop.abort();
-    };
-  }, [text]);
-  return found;
+export function useMatches(typed: string): Known<Match[]> & { text: string } {
+  const text = useSettled(typed, 120);
+  const path = text ? "nacre/admin/search" : undefined;
+  const { answer, refusal } = useLive<{ found: Found[] }>(path, { text, limit: matchesMax });
+  const last = useRef<ReturnType<typeof useMatches>>({ text: "" });
+  if (answer || refusal || !text)
+    last.current = { text, refusal, answer: answer && sorted(answer.found, text) };
+  return last.current;
 }

@@ -32,7 +32,7 @@ SHORT = ("page ", "an instance is taken offline", "a change is published to all 
 CHANGES = ("instances", "services", "configurations", "syntax", "rollouts")
 ADMINS_CHANGES = ("cluster", "bridges")
 DAILY_USE = ("colleagues", "conflicts", "rivals", "ai", "ai-resources", "review", "access", "rights", "doubts",
-             "reference", "config-versions")
+             "filters", "obstacles", "reference", "config-versions", "comparisons")
 
 
 def start_site(nodes, has_logins, more_services=0, settings=()):

@@ -1,6 +1,7 @@
 """Clients of a node that behave like SDKs, so that the pages have somebody to show."""
 
 import asyncio
+import itertools
 import threading
 
 from tests.harness.grpc_wire import CallFailed, connect, subscription
@@ -13,9 +14,9 @@ CONFIG = {"dataId": mall.GATEWAY, "group": "DEFAULT_GROUP", "tenant": ""}
 class Sdk:
     """Subscribes to a service, listens to a configuration, and moves to another node if asked to."""
 
-    def __init__(self, number, ports, app, headers):
+    def __init__(self, moves, ports, app, headers):
         self.port, self.app, self.headers = ports[0], app, headers
-        self.next_port = ports[1:][number % len(ports[1:])] if ports[1:] else ports[0]
+        self.moves, self.ports = moves, ports
         self.md5 = ""
 
     async def live(self):
@@ -57,7 +58,8 @@ class Sdk:
     def on_request(self, kind, body):
         if kind == "ConnectResetRequest":
             # A node names another one only if it wants this client there.
-            self.port = int(body.get("serverPort") or self.next_port)
+            others = [x for x in self.ports if x != self.port] or self.ports
+            self.port = int(body.get("serverPort") or others[next(self.moves) % len(others)])
             self.is_leaving = True
         if kind in ("ConnectResetRequest", "ConfigChangeNotifyRequest"):
             self.news.set()
@@ -70,5 +72,6 @@ async def live(all_of_them):
 def connect_sdks(nodes, count, app):
     """Connects as many of them to the first node. They live in a thread of their own."""
     headers = {"accessToken": nodes[0].token} if nodes[0].token else {}
-    sdks = [Sdk(number, [x.port for x in nodes], app, headers) for number in range(count)]
+    moves = itertools.count()  # shared, so that those that move spread evenly
+    sdks = [Sdk(moves, [x.port for x in nodes], app, headers) for _ in range(count)]
     threading.Thread(target=lambda: asyncio.run(live(sdks)), daemon=True).start()

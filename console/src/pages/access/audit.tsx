@@ -1,7 +1,6 @@
 /** Who changed what, and what was refused? */
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { useLive } from "../../api/live";
-import { answersOf, missingOf, type AllNodes } from "../../api/node";
 import type { Page } from "../../frame/frame";
 import { to, ungrouped } from "../../frame/place";
 import {
@@ -17,13 +16,16 @@ import {
   Terminal,
   When,
 } from "../../parts/basics";
-import { Namespace, namespaceName } from "../../parts/namespace";
+import { Namespace, namespaceName, useNamespaces } from "../../parts/namespace";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
-import { phrase, plural, sentence, t } from "../../words/language";
+import { phrase, plural, t } from "../../words/language";
+import { Gaps, type Joined } from "../operation/obstacles";
+import { useSettled } from "../services/hooks";
 import { thingInWords } from "./in-words";
 
-export interface AuditEntry {
+interface AuditEntry {
+  node: string;
   at: number;
   user?: string;
   address: string;
@@ -34,79 +36,77 @@ export interface AuditEntry {
   why?: string;
 }
 
-/** `nacre/admin/audit` */
-export interface AuditAnswer {
-  entries: AuditEntry[];
-  continueTo: number | null;
-}
-
-/** Kinds of calls by a part of their path, the more special first: POST, and PUT and DELETE if they differ. */
-const subjects = (): [RegExp, string, string?, string?][] => [
+/** Kinds of calls by parts of their path, the more special first: POST, and PUT and DELETE if they differ. */
+const subjects = (): [string, string, string?, string?][] => [
+  ["config/gray|config/beta", t("Publish gray release"), undefined, t("Stop gray release")],
+  ["/ai/mcp", t("Create MCP server"), t("Update MCP server"), t("Delete MCP server")],
+  ["/label", t("Move label"), undefined, t("Remove label")],
+  ["prompt/draft|skills/draft|agentspecs/draft", t("Save draft"), undefined, t("Delete draft")],
+  ["/ai/prompt", t("Change prompt"), undefined, t("Delete prompt")],
+  ["/ai/skills", t("Change skill"), undefined, t("Delete skill")],
+  ["/ai/agentspecs", t("Change AgentSpec"), undefined, t("Delete AgentSpec")],
+  ["/ai/a2a|ReleaseAgentCard", t("Change agent"), undefined, t("Delete agent")],
+  ["config/clone", t("Clone configurations")],
+  ["config/import", t("Import configurations")],
   [
-    /config\/(gray|beta)/,
-    t("Publish gray release"),
-    t("Publish gray release"),
-    t("Stop gray release"),
-  ],
-  [/\/ai\/mcp/, t("Create MCP server"), t("Update MCP server"), t("Delete MCP server")],
-  [/\/ai\/.*\/label$/, t("Move label"), t("Move label"), t("Remove label")],
-  [/config\/clone/, t("Clone configurations")],
-  [/config\/import/, t("Import configurations")],
-  [
-    /\/cs\/config|ConfigPublish|ConfigRemove|admin\/configs(\/publish)?$/,
+    "/cs/config|ConfigPublish|ConfigRemove|configs/publish",
     t("Publish configuration"),
-    t("Publish configuration"),
+    undefined,
     t("Delete configuration"),
   ],
-  [/configs\/check/, t("Check syntax")],
-  [/configs\/promote/, t("Publish gray release to all")],
-  [/configs\/undo/, t("Undo configuration change")],
-  [/rollouts\/widen/, t("Widen rollout")],
-  [/rollouts\/finish/, t("Finish rollout")],
-  [/rollouts\/stop/, t("Stop rollout")],
-  [/\/rollouts/, t("Start rollout")],
-  [/admin\/configs\//, t("Roll back configuration")],
-  [/overrides\/undo/, t("Undo instance change")],
-  [/overrides/, t("Update instance"), t("Update instance"), t("Clear override")],
+  ["configs/check", t("Check syntax")],
+  ["configs/promote", t("Publish gray release to all")],
+  ["configs/undo", t("Undo configuration change")],
+  ["rollouts/widen", t("Widen rollout")],
+  ["rollouts/finish", t("Finish rollout")],
+  ["rollouts/stop", t("Stop rollout")],
+  ["/rollouts", t("Start rollout")],
+  ["admin/configs/", t("Roll back configuration")],
+  ["admin/configs", t("Publish configuration"), undefined, t("Delete configuration")],
+  ["overrides/undo", t("Undo instance change")],
+  ["overrides", t("Update instance"), undefined, t("Clear override")],
   [
-    /\/ns\/instance|InstanceRequest/,
+    "/ns/instance|InstanceRequest",
     t("Register instance"),
     t("Update instance"),
     t("Deregister instance"),
   ],
-  [/\/ns\/(service|cluster|health)/, t("Create service"), t("Update service"), t("Delete service")],
-  [/drafts\/approve/, t("Approve draft")],
-  [/drafts\/reject/, t("Reject draft")],
-  [/drafts\/withdraw/, t("Withdraw draft")],
-  [/\/drafts/, t("Submit draft")],
-  [/ draft$/, t("Publish draft")],
-  [/\/review/, t("Require review"), t("Require review"), t("Disable review")],
-  [/namespace/, t("Create namespace"), t("Update namespace"), t("Delete namespace")],
-  [/permission/, t("Grant permission"), t("Grant permission"), t("Revoke permission")],
-  [/admin\/roles/, t("Update role")],
-  [/\/role/, t("Assign role"), t("Assign role"), t("Unassign role")],
-  [/login/, t("Log in")],
-  [/\/auth|admin\/users/, t("Create user"), t("Change password"), t("Delete user")],
-  [/\/actors\//, t("Restart actor")],
-  [/drain/, t("Drain node"), t("Drain node"), t("Undrain node")],
-  [/connections|loader/, t("Rebalance clients")],
-  [/store\/copy/, t("Back up store")],
+  [
+    "/ns/service|/ns/cluster|/ns/health",
+    t("Create service"),
+    t("Update service"),
+    t("Delete service"),
+  ],
+  ["drafts/approve", t("Approve draft")],
+  ["drafts/reject", t("Reject draft")],
+  ["drafts/withdraw", t("Withdraw draft")],
+  ["/drafts", t("Submit draft")],
+  [" draft", t("Publish draft")],
+  ["/review", t("Require review"), undefined, t("Disable review")],
+  ["namespace", t("Create namespace"), t("Update namespace"), t("Delete namespace")],
+  ["permission", t("Grant permission"), undefined, t("Revoke permission")],
+  ["admin/roles", t("Update role")],
+  ["/role", t("Assign role"), undefined, t("Unassign role")],
+  ["login", t("Log in")],
+  ["/auth|admin/users", t("Create user"), t("Change password"), t("Delete user")],
+  ["/actors/", t("Restart actor")],
+  ["drain", t("Drain node"), undefined, t("Undrain node")],
+  ["connections|loader", t("Rebalance clients")],
+  ["store/copy", t("Back up store")],
 ];
 
 /** What a request wanted, whether it got it or not. */
-export function actionInWords({
-  action,
-  parameters: x = {},
-}: Pick<AuditEntry, "action" | "parameters">): string {
+function actionInWords({ action, parameters: x = {} }: AuditEntry): string {
   const isGray = /admin\/configs(\/publish)?$/.test(action) && (x.grayName || x.betaIps || x.tag);
-  const found = subjects().find(([path]) => path.test(isGray ? "config/gray" : action));
+  const path = isGray ? "config/gray" : action;
+  const found = subjects().find(([parts]) => parts.split("|").some(y => path.includes(y)));
   if (!found || action.startsWith("GET")) return action;
   const [, post, put = post, remove = post] = found;
   return /^DELETE|Remove/.test(action) ? remove : /^(PUT|PATCH)/.test(action) ? put : post;
 }
 
 /** The thing that a request was about, with a link if it has a page. */
-export function About({ entry }: { entry: AuditEntry }) {
+function About({ entry }: { entry: AuditEntry }) {
   const x = entry.parameters ?? {};
   const namespace = x.namespaceId || x.tenant || "public";
   const where = <span class="soft"> {phrase("in {0}", <Namespace id={namespace} />)}</span>;
@@ -150,14 +150,14 @@ export function About({ entry }: { entry: AuditEntry }) {
   return <Name text={[...new Set(values)].join(" · ")} />;
 }
 
-export const AuditTable = ({ entries, isOfOne }: { entries: AuditEntry[]; isOfOne?: boolean }) => (
+const AuditTable = ({ entries }: { entries: AuditEntry[] }) => (
   <Table
     label={t("Audit log")}
-    keyOf={x => `${x.at} ${x.action} ${x.address} ${JSON.stringify(x.parameters)}`}
+    keyOf={x => `${x.node} ${x.at} ${x.action} ${x.address} ${JSON.stringify(x.parameters)}`}
     rows={entries}
     columns={[
       { title: t("Time"), cell: x => <When at={x.at} /> },
-      !isOfOne && {
+      {
         title: t("User"),
         cell: x =>
           x.user ? (
@@ -170,7 +170,7 @@ export const AuditTable = ({ entries, isOfOne }: { entries: AuditEntry[]; isOfOn
         title: t("Action"),
         phone: "whole",
         cell: x => (
-          <>
+          <div class="audited">
             {actionInWords(x)} <About entry={x} />{" "}
             {x.parameters?.force === "true" && <Tag>{t("forced")}</Tag>}
             {x.action.endsWith(" draft") && (
@@ -183,7 +183,7 @@ export const AuditTable = ({ entries, isOfOne }: { entries: AuditEntry[]; isOfOn
                 <code>{x.action}</code>
               </div>
             )}
-          </>
+          </div>
         ),
       },
       {
@@ -199,7 +199,7 @@ export const AuditTable = ({ entries, isOfOne }: { entries: AuditEntry[]; isOfOn
             </>
           ),
       },
-      !isOfOne && {
+      {
         title: t("Source IP"),
         phone: "none",
         cell: x => <AddressLink address={x.forwardedFor ?? x.address} />,
@@ -208,64 +208,76 @@ export const AuditTable = ({ entries, isOfOne }: { entries: AuditEntry[]; isOfOn
   />
 );
 
-const merged = (all: AllNodes<AuditAnswer> | undefined): AuditEntry[] =>
-  answersOf(all)
-    .flatMap(x => x.answer.entries)
-    .sort((a, b) => b.at - a.at);
-
-/** The time up to which the next older entries can be read. */
-const olderThan = (all: AllNodes<AuditAnswer> | undefined): number | undefined => {
-  const ends = answersOf(all).flatMap(x =>
-    x.answer.continueTo === null ? [] : [x.answer.continueTo],
-  );
-  return ends.length > 0 ? Math.max(...ends) : undefined;
-};
-
 type Only = "changes" | "refused" | "all";
 
 /** Lists of users are secret enough that the node also notes who reads them. */
 const isRead = (x: AuditEntry): boolean => x.action.startsWith("GET") && x.result === "ok";
 
-const fits = (x: AuditEntry, only: Only, text: string): boolean =>
-  (only === "all" || (only === "refused" ? x.result !== "ok" : !isRead(x))) &&
-  `${JSON.stringify(x)} ${actionInWords(x)}`.toLowerCase().includes(text);
+const textsMax = 64;
+
+/** What the nodes search for. They know neither the words for actions nor the names of namespaces. */
+function textsFor(text: string, namespaces: string[]): string[] {
+  const has = (x = "") => x.toLowerCase().includes(text);
+  const paths = subjects()
+    .filter(([, ...words]) => words.some(has))
+    .flatMap(([parts]) => parts.replace("config/gray", "$&|admin/configs").split("|"));
+  const all = [text, ...paths, ...namespaces.filter(x => has(namespaceName(x)))];
+  // Entries of the public namespace don't name it.
+  return all.length > textsMax || all.includes("public") ? [] : all;
+}
+
+/** The nodes return more than this, such as a `DELETE` for the words of a `POST`. */
+function fits(x: AuditEntry, text: string): boolean {
+  const { namespaceId, tenant, namespace, customNamespaceId } = x.parameters ?? {};
+  const where = namespaceName(namespaceId ?? tenant ?? namespace ?? customNamespaceId ?? "public");
+  const values = Object.values({
+    ...x,
+    at: "",
+    node: "",
+    parameters: Object.values(x.parameters ?? {}),
+  });
+  return [...values, actionInWords(x), where].join().toLowerCase().includes(text);
+}
 
 export const AuditPage: Page = () => {
   const [only, setOnly] = useState<Only>("changes");
-  const [text, write] = useState("");
+  const [typed, write] = useState("");
+  const text = useSettled(typed.trim().toLowerCase());
   const [to, search] = useState<number>();
-  const fields = {
-    node: "all",
-    limit: 200,
-    result: only === "refused" ? "refused" : undefined,
-  };
-  const known = useLive<AllNodes<AuditAnswer>>("nacre/admin/audit", { ...fields, to });
-  const entries = merged(known.answer);
-  const shown = entries.filter(x => fits(x, only, text.trim().toLowerCase()));
-  const refused = entries.filter(x => x.result !== "ok").length;
-  const missing = missingOf(known.answer);
-  const next = olderThan(known.answer);
+  useEffect(() => search(undefined), [text, only]);
+  const known = useLive<Joined<{ entries: AuditEntry[]; continueTo: number | null }>>(
+    "nacre/admin/audit",
+    {
+      node: "all",
+      limit: 200,
+      result: only === "refused" ? "refused" : undefined,
+      text: textsFor(text, useNamespaces()?.map(x => x.namespaceId) ?? []),
+      to,
+    },
+  );
+  const joined = known.answer?.joined;
+  const shown = joined?.entries.filter(x => (only === "all" || !isRead(x)) && fits(x, text)) ?? [];
+  const refused = shown.filter(x => x.result === "refused").length;
+  const next = joined?.continueTo ?? undefined;
+  // An empty page says nothing about older entries.
+  const skipTo = shown.length === 0 ? next : undefined;
+  useEffect(() => void (skipTo && search(skipTo)), [skipTo]);
   return (
     <>
       <Head
         title={t("Audit log")}
         answer={
-          known.answer && (
-            <>
-              {phrase(
-                "{0} and {1} on this page.",
-                plural(entries.length - refused - entries.filter(isRead).length, "change|count"),
-                <span class={refused > 0 ? "fails" : "works"}>
-                  {plural(refused, "denied request")}
-                </span>,
-              )}
-            </>
+          joined &&
+          phrase(
+            "{0} and {1} on this page.",
+            plural(shown.filter(x => x.result === "ok" && !isRead(x)).length, "change|count"),
+            <span class={refused > 0 ? "fails" : undefined}>
+              {plural(refused, "denied request")}
+            </span>,
           )
         }
       />
-      {missing.length > 0 && (
-        <p class="warns">{sentence("No response from {0}.", missing.join(", "))}</p>
-      )}
+      <Gaps of={known.answer} />
       <div class="stack">
         <div class="row filters">
           <input
@@ -273,7 +285,7 @@ export const AuditPage: Page = () => {
             type="search"
             aria-label={t("Filter by user, IP or resource")}
             placeholder={t("Filter by user, IP or resource")}
-            value={text}
+            value={typed}
             onInput={e => write(e.currentTarget.value)}
           />
           <Choice<Only>
@@ -285,18 +297,15 @@ export const AuditPage: Page = () => {
               ["all", t("All")],
             ]}
             value={only}
-            onChange={x => {
-              setOnly(x);
-              search(undefined);
-            }}
+            onChange={setOnly}
           />
         </div>
-        {!known.answer ? (
+        {!known.answer || skipTo ? (
           <Waiting of={known} />
         ) : shown.length > 0 ? (
           <AuditTable entries={shown} />
         ) : (
-          <p class="soft">{t("No matching entries.")}</p>
+          joined && <p class="soft">{t("No matching entries.")}</p>
         )}
         <div class="row">
           {to !== undefined && (

@@ -1,10 +1,11 @@
 /** Who would be refused by authentication? */
 import { useLive } from "../../api/live";
-import { answersOf, missingOf, type AllNodes } from "../../api/node";
+import { answersOf } from "../../api/node";
 import { AddressLink, Name, State, When } from "../../parts/basics";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
-import { number, phrase, sentence, t } from "../../words/language";
+import { number, sentence, t } from "../../words/language";
+import { Gaps, Obstacles, type Joined, type Obstacle } from "../operation/obstacles";
 
 interface Caller {
   address: string;
@@ -18,14 +19,10 @@ interface Caller {
 }
 
 /** `nacre/admin/callers` */
-interface CallersAnswer {
-  completeSince: number | null;
-  complete: boolean;
-  earlierConnections: number;
-  found: number;
-  inTrouble: number;
-  callers: Caller[];
-}
+type CallersAnswer = Joined<
+  { found: number; inTrouble: number; obstacles: Obstacle[] },
+  { callers: Caller[] }
+>;
 
 const isRefused = (x: Caller): boolean => x.login !== "valid" || x.needs.length > 0;
 
@@ -39,32 +36,22 @@ const loginInWords = (x: Caller): string =>
 const applicationOf = (x: Caller): string =>
   ["", "-", "unknown"].includes(x.app) ? x.version : x.app;
 
-/** Why the list of a node may lack callers. */
-function Gap({ node, answer }: { node: string; answer: CallersAnswer }) {
-  if (answer.earlierConnections > 0)
-    return (
-      <p class="warns">
-        {sentence(
-          "{0} has connections from before it recorded callers. Restart these applications.",
-          node,
-        )}
-      </p>
-    );
-  if (answer.complete) return null;
-  const since = <When at={answer.completeSince ?? Date.now()} />;
-  return <p class="warns">{phrase("The list of {0} starts {1}.", node, since)}</p>;
-}
+/** Why the list may lack callers. */
+const obstacleWords = () => ({
+  "no-administrator": t("{1} records callers only once there is an administrator."),
+  "earlier-connections": t(
+    "{1} has connections from before it recorded callers. Restart these applications.",
+  ),
+  unchecked: t("{1} has callers with an unchecked password: {0}"),
+  "too-short": t("The list of {1} only goes back to {3}."),
+  "node-missing": t("No response from {1}."),
+});
 
 export function Callers() {
-  const known = useLive<AllNodes<CallersAnswer>>("nacre/admin/callers", {
-    node: "all",
-    limit: 500,
-  });
-  if (!known.answer) return <Waiting of={known} />;
-  const answers = answersOf(known.answer);
-  const missing = missingOf(known.answer);
-  const sum = (field: "found" | "inTrouble") => answers.reduce((n, x) => n + x.answer[field], 0);
-  const rows = answers.flatMap(({ node, answer }) =>
+  const known = useLive<CallersAnswer>("nacre/admin/callers", { node: "all", limit: 500 });
+  const joined = known.answer?.joined;
+  if (!joined) return known.answer ? <Gaps of={known.answer} /> : <Waiting of={known} />;
+  const rows = answersOf(known.answer).flatMap(({ node, answer }) =>
     answer.callers.filter(isRefused).map((x, i) => ({ ...x, key: `${node} ${i}` })),
   );
   rows.sort((a, b) => a.address.localeCompare(b.address));
@@ -73,16 +60,13 @@ export function Callers() {
       <p>
         {sentence(
           "With authentication, {0} of {1} callers in the last hour would be refused. Programs that call less often are not listed.",
-          number(sum("inTrouble")),
-          number(sum("found")),
+          number(joined.inTrouble),
+          number(joined.found),
         )}
       </p>
-      {missing.length > 0 && (
-        <p class="warns">{sentence("No response from {0}.", missing.join(", "))}</p>
-      )}
-      {answers.map(x => (
-        <Gap key={x.node} {...x} />
-      ))}
+      <div class="warns">
+        <Obstacles of={joined.obstacles} words={obstacleWords()} />
+      </div>
       {rows.length > 0 && (
         <Table
           label={t("Callers")}

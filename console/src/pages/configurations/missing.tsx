@@ -1,9 +1,9 @@
 /** Configurations that applications wait for, but that don't exist. */
 import { useLive } from "../../api/live";
-import { answersOf, pathOf, type AllNodes } from "../../api/node";
 import { grouped, toConfig } from "../../frame/place";
 import { ButtonLink, Notice } from "../../parts/basics";
 import { byCount, phrase, sentence, t } from "../../words/language";
+import type { Joined } from "../operation/obstacles";
 
 interface Key {
   namespaceId: string;
@@ -24,20 +24,6 @@ const noticesMax = 5;
 const namesMax = 10;
 
 const nameOf = (x: Key): string => grouped(x.groupName, x.dataId);
-
-/** Those of all nodes, each once. */
-function useMissing(namespaceId: string): Missing[] {
-  const { answer } = useLive<AllNodes<{ configs: Missing[] }>>(
-    pathOf("nacre/admin/configs/missing", { namespaceId, node: "all" }),
-  );
-  const all = new Map<string, Missing>();
-  for (const x of answersOf(answer).flatMap(node => node.answer.configs)) {
-    const id = `${x.namespaceId} ${nameOf(x)}`;
-    const known = all.get(id);
-    all.set(id, { ...known, ...x, clients: x.clients + (known?.clients ?? 0) });
-  }
-  return [...all.values()];
-}
 
 function causeOf(x: Missing, meant: Key): string {
   if (x.cause === "namespace-name")
@@ -63,7 +49,9 @@ function causeOf(x: Missing, meant: Key): string {
 
 /** @param isEmpty otherwise, those without a likely cause are taken for optional ones */
 export function MissingConfigs({ namespace, isEmpty }: { namespace: string; isEmpty: boolean }) {
-  const all = useMissing(namespace);
+  const fields = { namespaceId: namespace, node: "all" };
+  const known = useLive<Joined<{ configs: Missing[] }>>("nacre/admin/configs/missing", fields);
+  const all = known.answer?.joined?.configs ?? [];
   const explained = all.filter(x => x.meant);
   const others = isEmpty ? all.filter(x => !x.meant) : [];
   if (explained.length + others.length === 0) return null;

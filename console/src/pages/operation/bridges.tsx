@@ -1,6 +1,6 @@
 /** Can applications move between Nacos and nacre? */
 import { useLive } from "../../api/live";
-import { change, type AllNodes } from "../../api/node";
+import { answersOf, change } from "../../api/node";
 import type { Page } from "../../frame/frame";
 import { AdminAct } from "../../parts/admin";
 import {
@@ -21,36 +21,81 @@ import { Namespace } from "../../parts/namespace";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { duration, number, phrase, plural, sentence, t } from "../../words/language";
-import {
-  bridgesOf,
-  isCompared,
-  isInSync,
-  type Bridges,
-  type BridgeState,
-  type Conflict,
-} from "./bridge-state";
+import { Gaps, GoAhead, Obstacles, type Joined, type Obstacle } from "./obstacles";
 
 const path = "nacre/admin/bridges";
 
-const Verdict = ({ of: x }: { of: BridgeState }) => {
-  if (x.isPaused) return <State kind="idle">{t("Paused. Synced data is kept.")}</State>;
-  if (x.problems.length > 0 || x.conflicts.length > 0)
-    return <State kind="fails">{t("Needs attention")}</State>;
-  if (x.held > 0)
-    return (
-      <State kind="warns">
-        {phrase("Nacos no longer lists {0}. Removal is on hold.", plural(x.held, "instance"))}
-      </State>
-    );
-  if (x.waiting > 0 || !isCompared(x)) return <State kind="idle">{t("Syncing…")}</State>;
-  if (x.found > 0)
-    return (
-      <State kind="warns">
-        {phrase("{0} between Nacos and nacre", plural(x.found, "difference"))}
-      </State>
-    );
-  return <State kind="works">{t("Applications can move in either direction.")}</State>;
-};
+interface Difference {
+  namespaceId: string;
+  /** With the group, as in `group@@name`. */
+  service: string;
+  instance: string;
+  what: string;
+}
+
+/** A configuration that was changed on both sides, with the md5 of both versions. */
+type Conflict = Record<"namespaceId" | "groupName" | "dataId" | "nacre" | "nacos", string>;
+
+/** What one node knows about a bridge. */
+interface Report {
+  name: string;
+  services: { comparison: { differences: Difference[] } | null } | null;
+  configurations: { conflicts: Conflict[] } | null;
+}
+
+/** What all nodes together do for a bridge. */
+interface BridgeState {
+  name: string;
+  servers: string[];
+  paused: boolean;
+  finished: boolean;
+  canMove: boolean;
+  /** Only `/verdict` has these two, because it asks Nacos. */
+  canStop?: boolean;
+  nacosStopped?: boolean;
+  obstacles: Obstacle[];
+  fromNacos: number;
+  toNacos: number;
+  delayMs: number;
+  differences: number;
+  ageMs: number | null;
+  equalConfigurations: number | null;
+  /** Copies that Nacos no longer lists, and the nodes that have them. */
+  heldInstances: number;
+  holdingNodes: string[];
+}
+
+const obstacleWords = () => ({
+  paused: t("Paused. Synced data is kept."),
+  "node-missing": t("{1} has not reported its copies."),
+  "disk-fails": t("{1} can't write to its disk, so its copies may be late."),
+  "services-problem": t("{1} can't sync services: {2}"),
+  "refused-by-nacos": t("Nacos rejects {2}"),
+  "refused-by-nacre": t("nacre can't store {2}"),
+  conflicts: t("Configurations changed on both sides: {0}"),
+  "configs-refused": t("Configurations that can't be copied to nacre: {0}"),
+  "configs-problem": t("Configurations are not in sync: {2}"),
+  "removals-held": t("Instances that Nacos no longer lists, with their removal on hold: {0}"),
+  copying: t("Still to be synced: {0}"),
+  "not-compared": t("There is no recent comparison of both sides."),
+  slow: t("Changes reach Nacos only after {0} s."),
+  differences: t("Differences between Nacos and nacre: {0}"),
+  clients: t("Clients that still use Nacos: {0}"),
+  "clients-unknown": t("{1} doesn't say who still uses it: {2}"),
+  open: t("Access is not protected: {2}"),
+});
+
+function Answer({ of: x }: { of: BridgeState }) {
+  if (x.nacosStopped)
+    return <State kind="idle">{t("The move is finished, and Nacos doesn't answer.")}</State>;
+  if (!x.canMove) return <State kind="warns">{t("Applications can't move yet.")}</State>;
+  const canMove = t("Applications can move in either direction.");
+  if (!x.canStop) return <State kind="idle">{`${canMove} ${t("Keep Nacos running.")}`}</State>;
+  const canStop = x.finished
+    ? t("Nacos can be stopped.")
+    : t("Nacos can be stopped after nacre bridge finish.");
+  return <GoAhead>{`${canMove} ${canStop}`}</GoAhead>;
+}
 
 /** Decides about a configuration that was changed on both sides. */
 function Resolve({ bridge, conflict }: { bridge: string; conflict: Conflict }) {
@@ -94,11 +139,11 @@ function Resolve({ bridge, conflict }: { bridge: string; conflict: Conflict }) {
   );
 }
 
-const Conflicts = ({ of: x }: { of: BridgeState }) => (
+const Conflicts = ({ bridge, rows }: { bridge: string; rows: Conflict[] }) => (
   <Section title={t("Conflicts")}>
     <Table
       label={t("Conflicts")}
-      rows={x.conflicts}
+      rows={rows}
       keyOf={y => `${y.namespaceId} ${y.groupName} ${y.dataId}`}
       columns={[
         {
@@ -107,17 +152,17 @@ const Conflicts = ({ of: x }: { of: BridgeState }) => (
         },
         { title: t("Group"), cell: y => y.groupName },
         { title: t("Namespace"), cell: y => <Namespace id={y.namespaceId} /> },
-        { title: "", kind: "number", cell: y => <Resolve bridge={x.name} conflict={y} /> },
+        { title: "", kind: "number", cell: y => <Resolve bridge={bridge} conflict={y} /> },
       ]}
     />
   </Section>
 );
 
-const Differences = ({ of: x }: { of: BridgeState }) => (
+const Differences = ({ rows, found }: { rows: Difference[]; found: number }) => (
   <Section title={t("Differences")}>
     <Table
       label={t("Differences")}
-      rows={x.differences}
+      rows={rows}
       keyOf={y => `${y.namespaceId} ${y.service} ${y.instance} ${y.what}`}
       columns={[
         {
@@ -129,8 +174,8 @@ const Differences = ({ of: x }: { of: BridgeState }) => (
         { title: t("Difference"), phone: "whole", cell: y => y.what },
       ]}
     />
-    {x.found > x.differences.length && (
-      <p class="soft">{sentence("and {0} more", number(x.found - x.differences.length))}</p>
+    {found > rows.length && (
+      <p class="soft">{sentence("and {0} more", number(found - rows.length))}</p>
     )}
   </Section>
 );
@@ -138,48 +183,29 @@ const Differences = ({ of: x }: { of: BridgeState }) => (
 // --- who still uses Nacos ---
 
 interface NacosClients {
-  clients: { ip: string; app: string; version: string; uses: string; server: string }[];
-  missing: { server: string; why: string }[];
+  clients: { ip: string; app: string; version: string; uses: string }[];
 }
 
-function ClientsOfNacos({ of: bridge }: { of: BridgeState }) {
-  const known = useLive<NacosClients>(`${path}/clients`, { name: bridge.name });
+function ClientsOfNacos({ name }: { name: string }) {
+  const known = useLive<NacosClients>(`${path}/clients`, { name });
+  if (!known.answer) return <Waiting of={known} />;
   return (
     <Section title={t("Applications still using Nacos")}>
-      {!known.answer ? (
-        <Waiting of={known} />
-      ) : (
-        <>
-          {known.answer.clients.length > 0 && (
-            <Table
-              label={t("Applications still using Nacos")}
-              rows={known.answer.clients.map((x, index) => ({ ...x, index }))}
-              keyOf={x => String(x.index)}
-              columns={[
-                { title: t("Address"), cell: x => <AddressLink address={x.ip} />, by: x => x.ip },
-                {
-                  title: t("Application"),
-                  cell: x => x.app || <span class="faint">{t("unnamed")}</span>,
-                  by: x => x.app,
-                },
-                { title: t("SDK"), cell: x => x.version, by: x => x.version },
-                { title: t("Uses"), phone: "whole", cell: x => x.uses },
-              ]}
-            />
-          )}
-          {known.answer.missing.map(x => (
-            <p key={x.server} class="warns">
-              {sentence("No response from {0}.", x.server)} {x.why}
-            </p>
-          ))}
-          {known.answer.clients.length + known.answer.missing.length === 0 &&
-            (isInSync(bridge) ? (
-              <p class="works">{t("None. Nacos can be stopped after nacre bridge finish.")}</p>
-            ) : (
-              <p>{t("None. Keep Nacos running until both sides are in sync.")}</p>
-            ))}
-        </>
-      )}
+      <Table
+        label={t("Applications still using Nacos")}
+        rows={known.answer.clients.map((x, index) => ({ ...x, index }))}
+        keyOf={x => String(x.index)}
+        columns={[
+          { title: t("Address"), cell: x => <AddressLink address={x.ip} />, by: x => x.ip },
+          {
+            title: t("Application"),
+            cell: x => x.app || <span class="faint">{t("unnamed")}</span>,
+            by: x => x.app,
+          },
+          { title: t("SDK"), cell: x => x.version, by: x => x.version },
+          { title: t("Uses"), phone: "whole", cell: x => x.uses },
+        ]}
+      />
     </Section>
   );
 }
@@ -208,109 +234,111 @@ const Pause = ({ name }: { name: string }) => (
   </Ask>
 );
 
-const Accept = ({ of: x }: { of: BridgeState }) => (
-  <Ask
-    title={t("Confirm that these instances are gone")}
-    confirm={t("Remove instances")}
-    kind="harm"
-    act={async () => {
-      // A request can only change one node.
-      for (const node of x.holdingNodes)
-        await change("POST", `${path}/removals`, { name: x.name, node });
-      say(t("Instances removed"));
-    }}
-  >
-    <div class="effect">
-      <p>
-        {phrase(
-          "Nacos no longer lists {0}. Its list may be incomplete, for example after a restart.",
-          plural(x.held, "instance"),
-        )}
-      </p>
-    </div>
-    <Command text={`sudo nacre bridge accept ${quoted(x.name)}`} />
-  </Ask>
-);
+const useBridges = () =>
+  useLive<Joined<{ bridges: BridgeState[] }, { bridges: Report[] }>>(path, { node: "all" });
 
-const Bridge = ({ of: x }: { of: BridgeState }) => (
-  <Section title={x.name}>
-    <div class="row apart">
-      <Verdict of={x} />
-      <span class="row">
-        {x.held > 0 && (
-          <AdminAct kind="tiny" onClick={() => openDialog(<Accept of={x} />)}>
-            {t("Confirm removal…")}
-          </AdminAct>
-        )}
-        {x.isPaused ? (
+/** Follows the nodes, because they remove all that they hold at the time. */
+function Accept({ name }: { name: string }) {
+  const x = useBridges().answer?.joined?.bridges.find(y => y.name === name);
+  return (
+    <Ask
+      title={t("Confirm that these instances are gone")}
+      confirm={t("Remove instances")}
+      kind="harm"
+      isReady={!!x?.heldInstances}
+      act={async () => {
+        // A request can only change one node.
+        for (const node of x!.holdingNodes)
+          await change("POST", `${path}/removals`, { name, node });
+        say(t("Instances removed"));
+      }}
+    >
+      <div class="effect">
+        <p>
+          {phrase(
+            "Nacos no longer lists {0}. Its list may be incomplete, for example after a restart.",
+            plural(x?.heldInstances ?? 0, "instance"),
+          )}
+        </p>
+      </div>
+      <Command text={`sudo nacre bridge accept ${quoted(name)}`} />
+    </Ask>
+  );
+}
+
+function Bridge({ of: x, reports }: { of: BridgeState; reports: Report[] }) {
+  const { answer: full, refusal } = useLive<BridgeState>(`${path}/verdict`, { name: x.name });
+  // The full verdict is read less often, so it must not hide a newer obstacle.
+  const verdict = full && (full.nacosStopped || full.canMove === x.canMove) ? full : x;
+  const conflicts = reports.flatMap(y => y.configurations?.conflicts ?? []);
+  const differences = reports.flatMap(y => y.services?.comparison?.differences ?? []);
+  const resume = () =>
+    void setPaused(x.name, false).then(
+      () => say(t("Sync resumed")),
+      (failed: unknown) => say(String(failed)),
+    );
+  return (
+    <Section title={x.name}>
+      <div class="row apart">
+        <Answer of={verdict} />
+        <span class="row">
+          {x.heldInstances > 0 && (
+            <AdminAct kind="tiny" onClick={() => openDialog(<Accept name={x.name} />)}>
+              {t("Confirm removal…")}
+            </AdminAct>
+          )}
           <AdminAct
             kind="tiny"
-            onClick={() =>
-              void setPaused(x.name, false).then(
-                () => say(t("Sync resumed")),
-                (failed: unknown) => say(String(failed)),
-              )
-            }
+            onClick={x.paused ? resume : () => openDialog(<Pause name={x.name} />)}
           >
-            {t("Resume")}
+            {x.paused ? t("Resume") : t("Pause…")}
           </AdminAct>
-        ) : (
-          <AdminAct kind="tiny" onClick={() => openDialog(<Pause name={x.name} />)}>
-            {t("Pause…")}
-          </AdminAct>
+        </span>
+      </div>
+      <Obstacles of={verdict.obstacles} words={obstacleWords()} />
+      {refusal && <Waiting of={{ refusal }} />}
+      <p class="soft">{x.servers.join(", ")}</p>
+      <dl class="figures">
+        <Figure name={t("Instances from Nacos")}>{number(x.fromNacos)}</Figure>
+        <Figure name={t("Instances synced to Nacos")}>{number(x.toNacos)}</Figure>
+        {x.equalConfigurations !== null && (
+          <Figure name={t("Configurations in sync")}>{number(x.equalConfigurations)}</Figure>
         )}
-      </span>
-    </div>
-    <p class="soft">{x.servers.join(", ")}</p>
-    <dl class="figures">
-      <Figure name={t("Instances from Nacos")}>{number(x.fromNacos)}</Figure>
-      <Figure name={t("Instances synced to Nacos")}>{number(x.toNacos)}</Figure>
-      {x.equalConfigurations !== undefined && (
-        <Figure name={t("Configurations in sync")}>{number(x.equalConfigurations)}</Figure>
-      )}
-      {x.waiting > 0 && <Figure name={t("Pending")}>{number(x.waiting)}</Figure>}
-      {x.ageMs !== undefined && (
-        <Figure name={t("Last compared")}>{sentence("{0} ago", duration(x.ageMs))}</Figure>
-      )}
-      {x.delayMs > 0 && (
-        <Figure name={t("Delay to Nacos")}>
-          {sentence("{0} s", number(Math.ceil(x.delayMs / 100) / 10))}
-        </Figure>
-      )}
-    </dl>
-    {x.problems.map(problem => (
-      <p key={problem} class="fails">
-        {problem}
-      </p>
-    ))}
-    {x.conflicts.length > 0 && <Conflicts of={x} />}
-    {x.differences.length > 0 && <Differences of={x} />}
-    <ClientsOfNacos of={x} />
-  </Section>
-);
+        {x.ageMs !== null && (
+          <Figure name={t("Last compared")}>{sentence("{0} ago", duration(x.ageMs))}</Figure>
+        )}
+        {x.delayMs > 0 && <Figure name={t("Delay to Nacos")}>{duration(x.delayMs)}</Figure>}
+      </dl>
+      {conflicts.length > 0 && <Conflicts bridge={x.name} rows={conflicts} />}
+      {differences.length > 0 && <Differences rows={differences} found={x.differences} />}
+      {full?.obstacles.some(y => y.code === "clients") && <ClientsOfNacos name={x.name} />}
+    </Section>
+  );
+}
 
 export const BridgesPage: Page = () => {
-  const known = useLive<AllNodes<Bridges>>(path, { node: "all" });
-  const bridges = bridgesOf(known.answer);
+  const known = useBridges();
+  const bridges = known.answer?.joined?.bridges;
+  const reports = answersOf(known.answer).flatMap(x => x.answer.bridges);
   return (
     <>
       <Head
         title={t("Nacos migration")}
         answer={
-          known.answer &&
-          bridges.length === 0 &&
+          bridges?.length === 0 &&
           t(
             "A bridge syncs services and configurations in both directions, so you can migrate applications one by one.",
           )
         }
       />
       {!known.answer && <Waiting of={known} />}
-      {bridges.map(x => (
-        <Bridge key={x.name} of={x} />
+      {!bridges?.length && <Gaps of={known.answer} />}
+      {bridges?.map(x => (
+        <Bridge key={x.name} of={x} reports={reports.filter(y => y.name === x.name)} />
       ))}
       <Terminal
         commands={
-          bridges.length === 0
+          bridges?.length === 0
             ? [
                 "sudo nacre bridge check http://10.0.0.1:8848",
                 "sudo nacre bridge add http://10.0.0.1:8848",

@@ -1,6 +1,6 @@
 /** Who is connected, with which SDK, and to which node? */
 import { useLive } from "../../api/live";
-import { answersOf, change, missingOf, type AllNodes } from "../../api/node";
+import { change } from "../../api/node";
 import type { Page } from "../../frame/frame";
 import { AdminAct } from "../../parts/admin";
 import { AddressLink, Command, Head, NodeLink, Section, State, Terminal } from "../../parts/basics";
@@ -9,6 +9,7 @@ import { Meter } from "../../parts/signs";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { number, phrase, plural, sentence, t } from "../../words/language";
+import { Gaps, type Joined } from "./obstacles";
 
 interface Group {
   app: string;
@@ -18,48 +19,17 @@ interface Group {
   ips: string[];
 }
 
-/** `nacre/admin/connections/groups` */
-interface Groups {
-  clients: number;
-  groups: Group[];
+/** A node in `nacre/admin/connections`. Its clients are null if it hasn't reported them. */
+interface Load {
+  address: string;
+  clients: number | null;
+  takesClients: boolean;
 }
 
-/** The groups of all nodes, added up. */
-export function merged(all: { answer: Groups }[]): Group[] {
-  const found = new Map<string, Group>();
-  for (const x of all.flatMap(y => y.answer.groups)) {
-    const key = `${x.app}\n${x.version}`;
-    const known = found.get(key);
-    found.set(
-      key,
-      known
-        ? {
-            ...known,
-            clients: known.clients + x.clients,
-            silent: known.silent + x.silent,
-            ips: [...new Set([...known.ips, ...x.ips])],
-          }
-        : x,
-    );
-  }
-  return [...found.values()];
-}
-
-/** One node has more than its share. Clients choose at random, so a few more are normal. */
-const isUneven = (counts: number[]): boolean => {
-  const all = counts.reduce((sum, x) => sum + x, 0);
-  const each = all / counts.length;
-  return all >= 10 && Math.max(...counts) - each > Math.max(0.2 * each, 2 * Math.sqrt(each));
-};
-
-interface NodeCount {
-  node: string;
-  clients: number;
-}
-
-function Spread({ nodes }: { nodes: NodeCount[] }) {
-  const each = Math.round(nodes.reduce((sum, x) => sum + x.clients, 0) / nodes.length);
-  const moving = nodes.reduce((sum, x) => sum + Math.max(0, x.clients - each), 0);
+/** @param each the share of a node that takes clients */
+function Spread({ nodes, each }: { nodes: Load[]; each: number }) {
+  const shareOf = (x: Load) => (x.takesClients ? Math.round(each) : 0);
+  const moving = nodes.reduce((sum, x) => sum + Math.max(0, x.clients! - shareOf(x)), 0);
   return (
     <Ask
       title={t("Rebalance clients?")}
@@ -71,10 +41,10 @@ function Spread({ nodes }: { nodes: NodeCount[] }) {
     >
       <div class="effect">
         {nodes.map(x => (
-          <div key={x.node} class="row apart">
-            <code>{x.node}</code>
+          <div key={x.address} class="row apart">
+            <code>{x.address}</code>
             <span>
-              {number(x.clients)} → {number(each)}
+              {number(x.clients!)} → {number(shareOf(x))}
             </span>
           </div>
         ))}
@@ -124,51 +94,56 @@ const Applications = ({ groups }: { groups: Group[] }) => (
 );
 
 export const ClientsPage: Page = () => {
-  const known = useLive<AllNodes<Groups>>("nacre/admin/connections/groups", { node: "all" });
-  if (!known.answer)
+  const known = useLive<Joined<{ clients: number; groups: Group[] }>>(
+    "nacre/admin/connections/groups",
+    { node: "all" },
+  );
+  const loads = useLive<{ nodes: Load[] }>("nacre/admin/connections", { limit: 0 }).answer;
+  const joined = known.answer?.joined;
+  if (!joined || !loads)
     return (
       <>
         <Head title={t("Clients")} />
-        <Waiting of={known} />
+        {known.answer && !joined ? <Gaps of={known.answer} /> : <Waiting of={known} />}
       </>
     );
-  const answers = answersOf(known.answer);
-  const nodes = answers.map(x => ({ node: x.node, clients: x.answer.clients }));
-  const all = nodes.reduce((sum, x) => sum + x.clients, 0);
-  const most = Math.max(0, ...nodes.map(x => x.clients));
-  const uneven = isUneven(nodes.map(x => x.clients));
-  const missing = missingOf(known.answer);
+  const nodes = loads.nodes.filter(x => x.clients !== null);
+  nodes.sort((a, b) => a.address.localeCompare(b.address));
+  const all = nodes.reduce((sum, x) => sum + x.clients!, 0);
+  const counts = nodes.filter(x => x.takesClients).map(x => x.clients!);
+  const [most, each] = [Math.max(...counts), all / counts.length];
+  const isEven = most - Math.min(...counts) <= Math.max(1, 0.2 * each);
+  // Clients choose at random, so a few more are no reason to warn.
+  const isCrowded = all >= 10 && most - each > Math.max(0.2 * each, 2 * Math.sqrt(each));
+  const isBalanced = isEven && counts.length > 1 && all > 0 && joined.missingNodes.length === 0;
   return (
     <>
       <Head
         title={t("Clients")}
         answer={
           <>
-            {phrase("{0} connected over gRPC.", plural(all, "client is", "clients are"))}{" "}
-            {uneven
+            {phrase("{0} connected over gRPC.", plural(joined.clients, "client is", "clients are"))}{" "}
+            {isCrowded
               ? phrase(
                   "{0} are on one node.",
                   <span class="warns">{phrase("{0} of them", number(most))}</span>,
                 )
-              : nodes.length > 1 &&
-                all > 0 && <span class="works">{t("Connections are balanced.")}</span>}
+              : isBalanced && <span class="works">{t("Connections are balanced.")}</span>}
           </>
         }
         actions={
-          uneven && (
-            <AdminAct onClick={() => openDialog(<Spread nodes={nodes} />)}>
+          !isEven && (
+            <AdminAct onClick={() => openDialog(<Spread nodes={nodes} each={each} />)}>
               {t("Rebalance…")}
             </AdminAct>
           )
         }
       />
-      {missing.length > 0 && (
-        <p class="warns">{sentence("No response from {0}.", missing.join(", "))}</p>
-      )}
+      <Gaps of={known.answer} />
       <div class="columns">
         <div>
-          {all > 0 ? (
-            <Applications groups={merged(answers)} />
+          {joined.clients > 0 ? (
+            <Applications groups={joined.groups} />
           ) : (
             <p class="soft">
               {t("Nacos 1.x clients use HTTP heartbeats and are not listed here.")}
@@ -178,12 +153,12 @@ export const ClientsPage: Page = () => {
         <Section title={t("By node")}>
           <ul class="stack airy">
             {nodes.map(x => (
-              <li key={x.node}>
+              <li key={x.address}>
                 <div class="row apart">
-                  <NodeLink address={x.node} />
-                  <span class="soft">{number(x.clients)}</span>
+                  <NodeLink address={x.address} />
+                  <span class="soft">{number(x.clients!)}</span>
                 </div>
-                <Meter part={all > 0 ? x.clients / all : 0} />
+                <Meter part={all > 0 ? x.clients! / all : 0} />
               </li>
             ))}
           </ul>

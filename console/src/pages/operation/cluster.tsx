@@ -12,7 +12,7 @@ import { Waiting } from "../../parts/waiting";
 import { byCount, duration, number, phrase, sentence, t } from "../../words/language";
 import { ClusterMap, type Links } from "./cluster-map";
 import { CompareNodes, type Differing } from "./compare-nodes";
-import { Drain, Undrain } from "./drain";
+import { Drain, DrainState, Undrain } from "./drain";
 import { doubtAbout, isUnready, Problems } from "./problems";
 
 /** `nacre/admin/store`, as far as it is shown. */
@@ -115,7 +115,7 @@ const stateOf = (x: Member) => {
     UP: <State kind="works">{t("up")}</State>,
     SUSPICIOUS: <State kind="warns">{t("unresponsive")}</State>,
     DOWN: <State kind="fails">{t("down")}</State>,
-    DRAINED: <State kind="idle">{t("drained")}</State>,
+    DRAINED: <DrainState node={x.address} />,
   };
   return (
     <>

@@ -69,6 +69,8 @@ export function CompareNodes({ differing }: { differing: Differing | undefined }
 function Result({ result }: { result: Difference | string }) {
   if (typeof result === "string") return <State kind="fails">{result}</State>;
   const silent = result.nodes.filter(x => !x.answered).length;
+  if (result.equal && result.records === 0)
+    return <State kind="idle">{t("No node has instances of this service.")}</State>;
   if (result.equal)
     return (
       <State kind="works">

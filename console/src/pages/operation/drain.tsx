@@ -1,45 +1,44 @@
 /** Takes a node out of service before it is stopped, and back. */
-import { useEffect, useState } from "preact/hooks";
+import { useLive } from "../../api/live";
 import { useMe } from "../../api/me";
-import { change, get } from "../../api/node";
-import { Command } from "../../parts/basics";
+import { change } from "../../api/node";
+import { Command, State } from "../../parts/basics";
 import { Ask, say } from "../../parts/dialog";
 import { number, phrase, plural, sentence, t } from "../../words/language";
 import type { MemberRow } from "./cluster";
+import { GoAhead, Obstacles, type Obstacle } from "./obstacles";
 
 interface Progress {
-  draining: boolean;
-  clients: number;
-  waitsFor: string[];
   canStop: boolean;
+  /** A node of 0.2.0 only has the texts. */
+  obstacles?: Obstacle[];
+  waitsFor: string[];
 }
 
 const putBack = (node: string) => change("DELETE", "nacre/admin/drain", { node });
 
-/** Follows a drained node until it can be stopped. */
-function DrainProgress({ node }: { node: string }) {
-  // Each read stores a new object, also a failed one, which starts the next read.
-  const [last, set] = useState<{ progress?: Progress }>({});
-  const { progress } = last;
-  useEffect(() => {
-    if (last.progress?.canStop) return;
-    const timer = setTimeout(
-      () =>
-        void get<Progress>("nacre/admin/drain", { node }).then(
-          x => set({ progress: x }),
-          () => set({}),
-        ),
-      1000,
-    );
-    return () => clearTimeout(timer);
-  }, [last, node]);
-  if (!progress) return <>{sentence("Draining {0}", node)}</>;
+const obstacleWords = () => ({
+  "load-balancers": t("Load balancers must notice the drain."),
+  report: t("{1} must report its state."),
+  data: t("{1} must copy the replicated data."),
+  majority: t("The other nodes would have no majority: {2}"),
+  "no-other-node": t("No other node can take over its clients."),
+  leader: t("Another node must become the leader."),
+  clients: t("Clients that must still move: {0}"),
+  "returned-clients": t("Clients that came back: {0}"),
+  "registering-clients": t("Clients that must register at their new nodes: {0}"),
+});
+
+/** Whether a drained node can be stopped, and what it waits for. */
+export function DrainState({ node }: { node: string }) {
+  const x = useLive<Progress>("nacre/admin/drain", { node }).answer;
+  const all = x?.obstacles ?? x?.waitsFor.map(text => ({ code: "", text })) ?? [];
   return (
-    <>
-      {progress.canStop
-        ? sentence("{0} is safe to stop", node)
-        : sentence("{0} is waiting for {1}", node, progress.waitsFor.join(", "))}
-    </>
+    <div class="drain">
+      {x?.canStop && <GoAhead>{t("drained, safe to stop")}</GoAhead>}
+      {!x?.canStop && <State kind="warns">{t("draining, don't stop it yet")}</State>}
+      <Obstacles of={all} words={obstacleWords()} />
+    </div>
   );
 }
 
@@ -62,7 +61,7 @@ export function Drain({
       isReady={takers.length > 0}
       act={async () => {
         await change("POST", "nacre/admin/drain", { node: node.address });
-        say(<DrainProgress node={node.address} />, async () => {
+        say(sentence("Draining {0}", name), async () => {
           await putBack(node.address);
           say(sentence("{0} is back in service", name));
         });
@@ -94,9 +93,7 @@ export function Drain({
         )}
         <p class="soft">
           {node.leader && <>{t("Leadership is transferred first.")} </>}
-          {t(
-            "Load balancers will stop using this node. You will be notified when it is safe to stop.",
-          )}
+          {t("Load balancers will stop using this node. Its row shows when it is safe to stop.")}
         </p>
       </div>
       <Command

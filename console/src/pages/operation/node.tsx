@@ -10,6 +10,8 @@ import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { bytes, number, phrase, t } from "../../words/language";
 import { latest, NodeChart, valuesOf, type Charts } from "./charts";
+import { DrainState } from "./drain";
+import { isDrained } from "./problems";
 
 interface Limit {
   name: string;
@@ -169,14 +171,15 @@ export const NodePage: Page = ({ place }) => {
         <Waiting of={status} />
       </>
     );
+  const drained = isDrained(status.answer);
+  const all = limits.answer?.limits ?? [];
   return (
     <>
-      {head(
-        <Answer
-          status={status.answer}
-          charts={charts.answer}
-          limits={limits.answer?.limits ?? []}
-        />,
+      {head(!drained && <Answer status={status.answer} charts={charts.answer} limits={all} />)}
+      {drained && (
+        <div class="answer">
+          <DrainState node={address} />
+        </div>
       )}
       <Section title={t("Last 10 minutes")}>
         {charts.answer ? (

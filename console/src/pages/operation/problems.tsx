@@ -5,9 +5,19 @@ import { to } from "../../frame/place";
 import { ButtonLink, NodeLink, Notice, WithLinks } from "../../parts/basics";
 import { t } from "../../words/language";
 
+export const isDrained = (x: Status): boolean =>
+  x.members.some(y => y.address === x.self && y.state === "DRAINED");
+
 /** A drained node is not ready either, but an operator wants that. */
-export const isUnready = (x: Status): boolean =>
-  !x.ready && !x.members.some(y => y.address === x.self && y.state === "DRAINED");
+export const isUnready = (x: Status): boolean => !x.ready && !isDrained(x);
+
+/** The page that shows the cause. A remedy that lists services has their namespace. */
+function placeOf(x: Problem): string {
+  const found = /^nacre services .*-n (\S+)/.exec(x.remedy)?.[1];
+  return found
+    ? to("services", "", found === "NAMESPACE" ? {} : { ns: found })
+    : to("node", x.node);
+}
 
 /** Why a page can't call the nodes healthy, or nothing if it can. */
 export function doubtAbout(own: Status): string | undefined {
@@ -43,7 +53,7 @@ export const Problems = ({
         text={x.remedy.startsWith("nacre") ? x.remedy : <span class="first">{x.remedy}</span>}
         action={
           x.node && (
-            <ButtonLink kind="tiny" href={to("node", x.node)}>
+            <ButtonLink kind="tiny" href={placeOf(x)}>
               {t("View")}
             </ButtonLink>
           )

@@ -25,9 +25,23 @@ export const access: Readonly<Record<string, string>> = {
   Callers: "调用方",
   "With authentication, {0} of {1} callers in the last hour would be refused. Programs that call less often are not listed.":
     "开启鉴权后，最近一小时的 {1} 个调用方中有 {0} 个会被拒绝。调用间隔更长的程序不会列出。",
-  "{0} has connections from before it recorded callers. Restart these applications.":
-    "{0} 上有些连接建立于开始记录调用方之前，请重启这些应用。",
-  "The list of {0} starts {1}.": "{0} 的列表始于{1}。",
+  "{1} has connections from before it recorded callers. Restart these applications.":
+    "{1} 有在开始记录调用方之前建立的连接，请重启这些应用。",
+  "{1} records callers only once there is an administrator.":
+    "创建管理员之后，{1} 才会记录调用方。",
+  "{1} has callers with an unchecked password: {0}": "{1} 有 {0} 个调用方的密码未经校验。",
+  "The list of {1} only goes back to {3}.": "{1} 的列表只能追溯到 {3}。",
+  "No response from {1}.": "{1} 没有响应。",
+  "Save draft": "保存草稿",
+  "Delete draft": "删除草稿",
+  "Change prompt": "修改 Prompt",
+  "Delete prompt": "删除 Prompt",
+  "Change skill": "修改技能",
+  "Delete skill": "删除技能",
+  "Change AgentSpec": "修改 AgentSpec",
+  "Delete AgentSpec": "删除 AgentSpec",
+  "Change agent": "修改智能体",
+  "Delete agent": "删除智能体",
   "no login": "未登录",
   "invalid login": "登录无效",
   "unchecked login": "登录未校验",
@@ -52,6 +66,9 @@ export const access: Readonly<Record<string, string>> = {
   "No permissions.": "无。",
   Resource: "资源",
   "Any group": "任意分组",
+  "Any name": "任意名称",
+  "The name can't contain “{0}”.": "名称不能包含“{0}”。",
+  "{0} applies to nobody, unless it is a sub": "{0} 不对任何人生效，除非它是用户的 sub",
   "all namespaces": "所有命名空间",
   "Add permission": "添加权限",
   "For an external user, enter the full name that they see after logging in, such as {0}. For a group, use {1}.":
