@@ -1,9 +1,9 @@
 /** Starts the console: finds out who uses it, and shows the login or the page of the address. */
 import { render } from "preact";
-import { useCallback, useEffect, useState } from "preact/hooks";
-import { onDenial, prefetch, refresh } from "./api/live";
+import { prefetch } from "./api/live";
+import { readMe, useFollowedMe } from "./api/followed-me";
 import { isShutOut, MeContext, type Me } from "./api/me";
-import { followOtherTabs, get, hasToken, onLoginChange, Refusal } from "./api/node";
+import { followOtherTabs, hasToken, Refusal } from "./api/node";
 import { claimUnsaved, guardUnsaved, leaveBriefly } from "./api/unsaved";
 import { Frame } from "./frame/frame";
 import { Login } from "./frame/login";
@@ -15,19 +15,8 @@ import { pageOf, prepare } from "./pages/all";
 import { overviewReads } from "./pages/find/reads";
 import { loadWords, t } from "./words/language";
 
-const readMe = () => get<Me>("nacre/admin/me");
-
 function Console({ first, complaint }: { first: Me; complaint: string }) {
-  const [me, set] = useState(first);
-  const update = async () => {
-    const next = await readMe();
-    if (next.user) claimUnsaved(next.user);
-    set(next);
-    if (next.user) refresh();
-  };
-  useEffect(() => onLoginChange(() => void update().catch(() => undefined)), []);
-  const check = useCallback(() => readMe().then(set, () => undefined), []);
-  useEffect(() => onDenial(() => void check()), [check]);
+  const [me, update] = useFollowedMe(first);
   const hasExpired = hasToken() ? t("Your session has expired. Log in again.") : "";
   return (
     <MeContext.Provider value={me}>
@@ -37,7 +26,7 @@ function Console({ first, complaint }: { first: Me; complaint: string }) {
         </main>
       ) : me.user && isShutOut(me) ? (
         <main>
-          <NoPermissions user={me.user} check={check} />
+          <NoPermissions user={me.user} />
         </main>
       ) : (
         <Frame key={me.user} pageOf={pageOf} />

@@ -3,11 +3,9 @@
  * this request until something changes. Hidden and paused pages don't ask.
  */
 import { useEffect, useReducer, useState } from "preact/hooks";
-import { get, pathOf, Refusal, usualTimeoutMs, valueOf } from "./node";
+import { get, pathOf, Refusal, usualTimeoutMs, valueOf, type Fields } from "./node";
 
-interface Part {
-  answer?: unknown;
-  refusal?: Refusal;
+interface Part extends Known<unknown> {
   watchers: Set<() => void>;
 }
 
@@ -21,6 +19,13 @@ let running: AbortController | undefined;
 let isHeld = false;
 /** A paused page has to read everything once more. */
 let wantsAll = false;
+
+/** The node accepts no more in one request. */
+const partsMax = 16;
+
+/** The node asks Nacos for these. They must neither burden it nor delay the other parts. */
+const isSlow = (path: string) => /^nacre\/admin\/bridges\/(verdict|clients)\b/.test(path);
+const slowPauseSeconds = 5;
 
 /** How long the next request waits after the last one failed. Doubles up to `retryMax`. */
 const retryMin = 1;
@@ -61,28 +66,27 @@ function expectNothing(): void {
   silenceTimer = 0;
 }
 
-const wait = (seconds: number, signal: AbortSignal) =>
-  new Promise<void>(resolve => {
-    const timer = setTimeout(resolve, seconds * 1000);
-    signal.addEventListener("abort", () => {
-      clearTimeout(timer);
-      resolve();
-    });
-  });
+const wait = (seconds: number) => new Promise(resolve => setTimeout(resolve, seconds * 1000));
+
+const read = <T>(path: string, stop?: AbortSignal): Promise<Known<T>> =>
+  get(path, {}, stop).then(
+    x => ({ answer: valueOf<T>(x) }),
+    (x: unknown) => ({ refusal: x instanceof Refusal ? x : new Refusal(0, String(x)) }),
+  );
+
+/** A refusal removes the answer, which would look current. */
+function show(part: Part, { answer, refusal }: Known<unknown>): void {
+  Object.assign(part, { answer, refusal });
+  for (const f of part.watchers) f();
+}
 
 function take(paths: string[], answer: LiveAnswer): void {
   answer.parts.forEach((x, i) => {
     const part = parts.get(paths[i]!);
     if (!part || x.unchanged) return;
     const status = x.status ?? 200;
-    if (status < 400) {
-      part.answer = valueOf(x.answer);
-      delete part.refusal;
-    } else {
-      part.refusal = new Refusal(status, textOf(x.answer ?? x.error));
-      delete part.answer; // it would look current
-    }
-    for (const f of part.watchers) f();
+    if (status < 400) show(part, { answer: valueOf(x.answer) });
+    else show(part, { refusal: new Refusal(status, textOf(x.answer ?? x.error)) });
   });
 }
 
@@ -104,7 +108,7 @@ export function onDenial(f: () => void): () => void {
 }
 
 /** While the page is paused, this ends after the first answer. */
-async function follow(paths: string[], stop: AbortSignal): Promise<void> {
+async function follow(paths: string[], isAll: boolean, stop: AbortSignal): Promise<void> {
   const isOver = () => stop.aborted;
   let revision: string | undefined;
   let retry = retryMin;
@@ -120,7 +124,7 @@ async function follow(paths: string[], stop: AbortSignal): Promise<void> {
       }
       revision = answer.revision;
       retry = retryMin;
-      if (paths.length === parts.size) [answeredAt, wantsAll] = [Date.now(), false];
+      if (isAll) [answeredAt, wantsAll] = [Date.now(), false];
       if (connection.isLost) setConnection({ isLost: false });
       take(paths, answer);
       if (connection.paused) return;
@@ -132,9 +136,20 @@ async function follow(paths: string[], stop: AbortSignal): Promise<void> {
       const isDenied = failed instanceof Refusal && failed.lacksPermission;
       if (isDenied) for (const f of denialWatchers) f();
       else setConnection({ isLost: true, nextTry: Date.now() + retry * 1000 });
-      await wait(retry, stop);
+      await wait(retry);
       retry = Math.min(retryMax, retry * 2);
     }
+  }
+}
+
+let refreshes = 0;
+
+/** Follows a slow part. While the page is paused, only `refresh` reads it again. */
+async function poll(path: string, part: Part): Promise<void> {
+  for (let seen = -1; part.watchers.size > 0; await wait(slowPauseSeconds)) {
+    if (document.hidden || isHeld || (connection.paused && seen === refreshes)) continue;
+    seen = refreshes;
+    show(part, await read(path));
   }
 }
 
@@ -168,16 +183,19 @@ function restart(): void {
     running = undefined;
     const isWanted = (x: Part) =>
       !connection.paused || wantsAll || (x.answer === undefined && !x.refusal);
-    const paths = [...parts].filter(([, x]) => isWanted(x)).map(([path]) => path);
+    const all = [...parts.keys()].filter(x => !isSlow(x));
+    const paths = all.filter(x => isWanted(parts.get(x)!));
     if (paths.length === 0 || document.hidden || isHeld) return expectNothing();
     running = new AbortController();
-    void follow(paths, running.signal);
+    for (let i = 0; i < paths.length; i += partsMax)
+      void follow(paths.slice(i, i + partsMax), paths.length === all.length, running.signal);
   });
 }
 
 /** Reads all visible parts again, also on a paused page. */
 export function refresh(): void {
   wantsAll = true;
+  ++refreshes;
   restart();
 }
 
@@ -192,9 +210,12 @@ export function setPaused(paused: boolean): void {
 
 function watch(path: string, f: () => void): () => void {
   const part = parts.get(path) ?? { watchers: new Set() };
-  if (!parts.has(path)) restart();
-  parts.set(path, part);
   part.watchers.add(f);
+  if (!parts.has(path)) {
+    if (isSlow(path)) void poll(path, part);
+    else restart();
+  }
+  parts.set(path, part);
   return () => {
     part.watchers.delete(f);
     if (part.watchers.size > 0) return;
@@ -228,10 +249,7 @@ export interface Known<T> {
 }
 
 /** The newest answer of a read call, as long as the component is visible. */
-export function useLive<T>(
-  path: string | undefined,
-  fields?: Parameters<typeof pathOf>[1],
-): Known<T> {
+export function useLive<T>(path: string | undefined, fields?: Fields): Known<T> {
   const key = path === undefined ? undefined : pathOf(path, fields);
   const [, redraw] = useReducer((x: number) => x + 1, 0);
   useEffect(() => {
@@ -255,33 +273,15 @@ export function useConnection(): Connection {
   return state;
 }
 
-/** Reads something once, and again when `fields` change or `again` is called. */
-export function useRead<T>(
-  path: string | undefined,
-  fields?: Parameters<typeof pathOf>[1],
-): Known<T> & { again: () => void } {
-  const key = path === undefined ? undefined : pathOf(path, fields);
+/** Reads once, and again when `fields` change or `again` is called. The linter says who may. */
+export function useRead<T>(path: string, fields?: Fields): Known<T> & { again: () => void } {
+  const key = pathOf(path, fields);
   const [count, again] = useReducer((x: number) => x + 1, 0);
-  const [known, set] = useState<Known<T> & { key?: string }>({});
+  const [last, set] = useState<{ key: string; known: Known<T> }>();
   useEffect(() => {
-    if (key === undefined) return;
     const stop = new AbortController();
-    get<unknown>(key, {}, stop.signal).then(
-      answer => set({ key, answer: valueOf<T>(answer) }),
-      (refusal: unknown) => {
-        if (!stop.signal.aborted)
-          set({
-            key,
-            refusal: refusal instanceof Refusal ? refusal : new Refusal(0, String(refusal)),
-          });
-      },
-    );
+    void read<T>(key, stop.signal).then(known => stop.signal.aborted || set({ key, known }));
     return () => stop.abort();
   }, [key, count]);
-  const isCurrent = known.key === key;
-  return {
-    answer: isCurrent ? known.answer : undefined,
-    refusal: isCurrent ? known.refusal : undefined,
-    again: () => again(0),
-  };
+  return { ...(last?.key === key && last.known), again: () => again(0) };
 }

@@ -7,23 +7,14 @@ import { DialogHost } from "../parts/dialog";
 import { t } from "../words/language";
 import { askToLogOut } from "./account";
 
-const checkEveryMs = 3_000;
-
-/** @param check reads the permissions again. The node refuses live updates to this user. */
-export function NoPermissions({ user, check }: { user: string; check: () => Promise<void> }) {
+export function NoPermissions({ user }: { user: string }) {
   const { groups = [], groupDns = [] } = useMe();
+  // The node refuses live updates to this user.
   useEffect(() => {
     const stop = new AbortController();
     void holdWhile(() => new Promise(end => stop.signal.addEventListener("abort", () => end())));
-    const checkLater = () =>
-      setTimeout(() => {
-        if (stop.signal.aborted) return;
-        if (document.hidden) checkLater();
-        else void check().then(checkLater);
-      }, checkEveryMs);
-    checkLater();
     return () => stop.abort();
-  }, [check]);
+  }, []);
   const all = [...groups, ...groupDns];
   return (
     <div class="login no-permissions">
