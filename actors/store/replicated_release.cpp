@@ -138,11 +138,8 @@ outcome replicated_state::apply_release(replicated::change_release x,
                                         std::vector<replicated::change>& steps) {
   release_applier applier(*this, from, steps);
   auto checked = applier.check(x);
-  auto last_before = configs_.last_number;
   if (checked.ok())
     applier.run(x);
-  if (configs_.last_number != last_before)
-    checked.text = std::to_string(configs_.last_number);
   return checked;
 }
 

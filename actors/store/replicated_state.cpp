@@ -371,8 +371,8 @@ public:
     return {ec::none, std::to_string(result.id)};
   }
 
-  /// Every change of a configuration without a draft passes here. On success, the text is the
-  /// number of its last event.
+  /// Every change of a configuration without a draft passes here. If it starts a rollout, the text
+  /// is its id.
   outcome run(replicated::change_config x) {
     if (auto* key = configs::changed_key(x.what))
       if (auto why = state_.mirrors_->refusal_of(*key))
@@ -382,7 +382,7 @@ public:
     reviews::remove_approver(x.what);
     auto result = state_.apply_config(std::move(x.what), from_);
     if (auto* changed = std::get_if<configs::effect>(&result.effect)) {
-      result.text = changed->last_event();
+      result.text = changed->started_rollout();
       out_.change = std::move(*changed);
     } else if (auto* capacity = std::get_if<configs::capacity_effect>(&result.effect)) {
       out_.change = std::move(*capacity);

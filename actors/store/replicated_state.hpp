@@ -92,7 +92,6 @@ private:
 
   configs::result apply_config(configs::change x, const replicated::request& from);
 
-  /// On success, the text is the number of the last event of a configuration, if there is one.
   /// @param steps receives the changes
   outcome apply_release(replicated::change_release x, const replicated::request& from,
                         std::vector<replicated::change>& steps);

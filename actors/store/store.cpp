@@ -231,12 +231,15 @@ void store_state::apply(const raft::entry& x, entries_committed& out) {
     return;
   auto request = decode_request(x.data);
   writes.in_log.erase({request.session, request.number});
+  auto last_change = state.configs().last_number;
   auto applied = state.apply(request, x.at.index);
   for_each_config_effect(applied, [this](auto& change) { keep_config(change); });
   for (auto& step : applied.steps)
     out.effects.push_back({{}, std::move(step), request.by, nullptr, true, x.at.index});
   if (writes.names_versions(request)) {
     applied.done.version = versions_for(state, request.what).replaced();
+    if (applied.done.ok() && state.configs().last_number != last_change)
+      applied.done.text = std::to_string(state.configs().last_number); // for an undo
     if (applied.done.is_conflict())
       applied.done.code = ec::version_conflict;
   }

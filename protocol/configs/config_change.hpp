@@ -148,6 +148,11 @@ struct effect {
   /// The number of the version in `now` that has this content.
   std::uint64_t content_number = 0;
 
+  /// The id of the rollout that this change has started. Empty for other changes.
+  std::string started_rollout() const {
+    return now && now->rollout(content_number) ? std::to_string(content_number) : std::string();
+  }
+
   /// The number of the last event, which is also the id of a new rollout. Empty without events.
   std::string last_event() const {
     return events.empty() ? std::string() : std::to_string(events.back().number);
