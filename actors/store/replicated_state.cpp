@@ -9,6 +9,7 @@
 #include "protocol/model/naming_rules.hpp"
 #include "protocol/model/override_change.hpp"
 #include "protocol/review/direct_change.hpp"
+#include "protocol/wire/published_by.hpp"
 #include "protocol/wire/wire_archive.hpp"
 #include "raft/rules.hpp"
 
@@ -500,12 +501,15 @@ replicated_state::applied replicated_state::apply(const replicated::request& x,
   }
   used_level_ = std::max(used_level_, x.level());
   applier one(*this, x, index, out);
-  if (must_wait_for_import(x.what))
+  if (must_wait_for_import(x.what)) {
     out.done = {ec::unavailable, "the first import is running, try again"};
-  else if (!x.if_version.empty() && !versions_for(*this, x.what).allows(x.if_version))
+  } else if (!x.if_version.empty() && !versions_for(*this, x.what).allows(x.if_version)) {
     out.done = {ec::version_conflict, version_conflict_text};
-  else
+    for (const auto* publish : published_by(x.what)) // the cluster has few places for uploads
+      configs_.uploads.erase(publish->upload);
+  } else {
     out.done = std::visit([&](auto& command) { return one.run(command); }, x.what);
+  }
   of.answered_below = std::max(of.answered_below, x.answered_below);
   of.done[x.number] = out.done;
   of.done.erase(of.done.begin(), of.done.lower_bound(of.answered_below));
