@@ -21,7 +21,7 @@ std::string_view to_string(override_part::kind x) {
   return std::array{"offline", "online", "weight", "metadata"}.at(static_cast<std::size_t>(x));
 }
 
-void write_override(json_writer& out, const instance_override& x) {
+void write_override(json_writer& out, std::string_view metadata_id, const instance_override& x) {
   using enum override_part::kind;
   auto parts = parts_of(&x);
   out.field("enabled", x.enabled).field("weight", x.weight);
@@ -33,7 +33,9 @@ void write_override(json_writer& out, const instance_override& x) {
               }));
   out.key("parts").begin_array();
   for (auto& one : parts) {
-    out.begin_object().field("part", to_string(one.what)).field("version", version_of(one));
+    out.begin_object()
+      .field("part", to_string(one.what))
+      .field("version", version_of(metadata_id, one));
     if (one.what == weight)
       out.field("weight", one.weight);
     if (one.what == metadata)

@@ -80,7 +80,7 @@ public:
   void change(part_change x) {
     if (parts_.changes.size() >= expired_at_once_max)
       return;
-    versions_.add(version_of(x.part));
+    versions_.add(version_of(x.metadata_id, x.part));
     parts_.changes.push_back(std::move(x));
   }
 
@@ -194,7 +194,7 @@ void override_keeper_state::on(const describe_overrides& msg) {
         .field("namespaceId", service->namespace_id)
         .field("service", service->grouped_name())
         .field("instance", id);
-      write_override(out, *x);
+      write_override(out, id, *x);
       auto kept = kept_for(*context, parts_of(x.get()));
       if (auto absent = absent_since.find({service, id}); kept && absent != absent_since.end())
         out.field("holdsUntil", to_ms(context->clock.wall(absent->second + *kept)));

@@ -58,7 +58,7 @@ public:
     for (const auto& change : x.changes)
       for (auto& part :
            parts_of(known ? override_in(known->overrides, change.metadata_id) : nullptr))
-        found.add(version_of(part), change.part.replaces(part));
+        found.add(version_of(change.metadata_id, part), change.part.replaces(part));
   }
 
   void add(const replicated::put_namespace& x) { add_namespace(x.record.id); }

@@ -45,9 +45,10 @@ std::string version_of(instance x) {
   return hash_of(x);
 }
 
-std::string version_of(const override_part& x) {
-  return hash_of(x.what, x.what == override_part::kind::weight ? x.weight : 0.0, x.metadata,
-                 x.reason, x.until_ms, x.how == override_part::mode::releasing);
+std::string version_of(std::string_view metadata_id, const override_part& x) {
+  return hash_of(std::string(metadata_id), x.what,
+                 x.what == override_part::kind::weight ? x.weight : 0.0, x.metadata, x.reason,
+                 x.until_ms, x.how == override_part::mode::releasing);
 }
 
 std::string version_of(const namespace_record& x) { return hash_of(x); }

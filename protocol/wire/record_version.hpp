@@ -22,7 +22,8 @@ inline constexpr auto version_conflict_text =
 std::string version_of(const config_entry& x, std::string_view gray);
 std::string version_of(service_metadata x);
 std::string version_of(instance x);
-std::string version_of(const override_part& x);
+/// @param metadata_id of its instance
+std::string version_of(std::string_view metadata_id, const override_part& x);
 std::string version_of(const namespace_record& x);
 std::string version_of(const review_policy& x);
 /// Of a role. Empty if it has neither users nor permissions.

@@ -60,7 +60,7 @@ void write_state(json_writer& out, const node_context& node, const service_ref& 
   if (!x.reported.ephemeral)
     out.field("version", version_of(x.reported));
   if (x.changed) {
-    write_override(out.key("override").begin_object(), *x.changed);
+    write_override(out.key("override").begin_object(), x.reported.metadata_id(), *x.changed);
     out.end_object();
   } else {
     out.null_field("override");

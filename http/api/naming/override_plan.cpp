@@ -60,7 +60,7 @@ const override_part* counterpart(const part_list& all, const override_part& x) {
 
 /// A part that a wish has set again is another one, so that previews go on listing its instance.
 bool is_same_part(const override_part& a, const override_part& b) {
-  return a.set_ms == b.set_ms && a.how == b.how && version_of(a) == version_of(b);
+  return a.set_ms == b.set_ms && a.how == b.how && version_of("", a) == version_of("", b);
 }
 
 /// Whether the instance is the same without this part.
@@ -74,8 +74,8 @@ std::vector<undo_step> way_back(const std::string& id, const part_list& before,
                                 const part_list& after) {
   std::vector<undo_step> steps;
   for (const auto& x : after)
-    if (const auto* old = counterpart(before, x); !old || version_of(*old) != version_of(x))
-      steps.push_back({{id, old ? *old : x, old == nullptr}, version_of(x)});
+    if (const auto* old = counterpart(before, x); !old || version_of(id, *old) != version_of(id, x))
+      steps.push_back({{id, old ? *old : x, old == nullptr}, version_of(id, x)});
   for (const auto& old : before)
     if (!counterpart(after, old))
       steps.push_back({{id, old}, std::string(no_version)});
@@ -112,7 +112,7 @@ void override_planner::change(const std::string& id, const instance* published,
   auto remove_if = [&](auto is_replaced) {
     std::erase_if(x.parts, is_replaced);
     for (auto& one : before)
-      versions.add(version_of(one), is_replaced(one));
+      versions.add(version_of(id, one), is_replaced(one));
   };
   override_part part{.how =
                        wish.releases ? override_part::mode::releasing : override_part::mode::own,
@@ -157,7 +157,7 @@ override_ptr override_planner::store_parts(const std::string& id, const edited& 
   auto before = parts_of(override_in(service_->overrides, id));
   for (auto& old : before)
     if (const auto* next = counterpart(x.parts, old); !next || !is_same_part(*next, old)) {
-      plan_.versions.add(version_of(old));
+      plan_.versions.add(version_of(id, old));
       changes.push_back({id, old, true});
     }
   for (const auto& next : x.parts)
