@@ -67,13 +67,17 @@ public:
 
   void end_if(const std::string& id, const instance_override& x, auto has_ended) {
     auto parts = parts_of(&x);
-    auto releases = [&](auto& one) {
-      return has_ended(one) && one.how == override_part::mode::releasing;
+    // What was set after a release may be meant for the next owner of the address.
+    auto goes = [&](const override_part& part) {
+      return has_ended(part) || std::ranges::any_of(parts, [&](auto& one) {
+               return one.how == override_part::mode::releasing && has_ended(one)
+                      && part.set_ms <= one.set_ms;
+             });
     };
-    if (std::ranges::all_of(parts, has_ended) || std::ranges::any_of(parts, releases))
+    if (std::ranges::all_of(parts, goes))
       return end(id, x);
     for (auto& one : parts)
-      if (has_ended(one))
+      if (goes(one))
         change({id, one, true});
   }
 

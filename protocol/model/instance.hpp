@@ -98,7 +98,7 @@ struct override_part {
     own,
     /// Like `own`, and its instance has been gone for longer than Nacos would have kept it.
     outlived,
-    /// The whole override ends with it.
+    /// All older parts end with it.
     releasing,
   };
 

@@ -41,7 +41,8 @@ override_ptr with_changed_part(instance_override x, override_change::kind how) {
   x.reason.clear();
   x.until_ms = 0;
   auto part = part_from(x, what);
-  if (auto known = std::ranges::find(x.parts, what, &override_part::what); known != x.parts.end()) {
+  if (auto known = std::ranges::find_if(x.parts, [&](auto& one) { return part.replaces(one); });
+      known != x.parts.end()) {
     part.how = known->how;
     part.reason = known->reason;
     part.until_ms = known->until_ms;
