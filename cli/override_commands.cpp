@@ -98,30 +98,37 @@ bool stops_calls(const fields& parameters) {
 }
 
 /// A node of 0.2.0 would replace or clear the offline entry of another caller.
-void refuse_to_take_over(call& c, const json_value& preview) {
+/// @returns whether it is such a node, and has an offline entry of this caller
+bool refuse_to_take_over(call& c, const json_value& preview) {
+  bool has_own = false;
   for (auto& service : preview["services"].elements()) {
     if (integer(service["setAt"]) == 0)
       continue;
     json_answer list(c.node().get(overrides_path, {{"namespaceId", cell(service["namespaceId"])},
                                                    {"service", cell(service["service"])},
                                                    {"limit", "10000"}}));
-    for (auto& x : list.root()["overrides"].elements())
-      if (!x["parts"] && x["enabled"].boolean() == false && x["reason"].string() != c["--reason"]
-          && std::ranges::count(service["instances"].elements(), cell(x["instance"]), cell) > 0)
+    for (auto& x : list.root()["overrides"].elements()) {
+      if (x["parts"] || x["enabled"].boolean() != false
+          || std::ranges::count(service["instances"].elements(), cell(x["instance"]), cell) == 0)
+        continue;
+      if (x["reason"].string() != c["--reason"])
         throw failure("this has to wait until all nodes are upgraded: "
                       + printable(cell(x["instance"])) + " is offline for another reason");
+      has_own = true;
+    }
   }
+  return has_own;
 }
 
 /// Looks at the effect first, and asks if no instance or no end would be left.
 /// @param json set to the node's latest answer, also if this fails later
 void apply_change(call& c, const std::string& method, const fields& parameters, std::string& json) {
-  if (!c.has("--yes") || c.has("--wait"))
+  bool adds_entry = std::ranges::count(parameters, fields::value_type("enabled", "false")) > 0
+                    && !c.has("--release");
+  if (!c.has("--yes") || c.has("--wait") || adds_entry)
     json = preview_of(c, method, parameters);
   json_answer expected(json);
-  auto has = [&](fields::value_type x) { return std::ranges::count(parameters, x) > 0; };
-  if (!c.has("--yes") && !c.has("--release")
-      && (has({"enabled", "false"}) || has({"part", "offline"})))
+  if (adds_entry)
     refuse_to_take_over(c, expected.root());
   if (!c.has("--yes")) {
     confirm_emptied_services(expected.root());
@@ -184,8 +191,7 @@ void set(call& c, const target& x, const std::string& field, const std::string& 
                                        {field, value},
                                        {"reason", c["--reason"]},
                                        {"for", c["--for"]}});
-  if (c.has("--release"))
-    parameters.emplace_back("release", "true");
+  parameters.emplace_back("release", c.has("--release") ? "true" : "false");
   change(c, "PUT", parameters);
 }
 
@@ -208,9 +214,15 @@ void set_weight(call& c) {
 void clear_overrides(call& c) {
   auto parameters = c.has("SERVICE") ? c.admin_service() : everywhere_in(c);
   parameters.emplace_back("instance", c["--clear"]);
-  if (c.has("--reason"))
-    parameters.insert(parameters.end(), {{"part", "offline"}, {"reason", c["--reason"]}});
-  change(c, "DELETE", parameters);
+  if (!c.has("--reason"))
+    return change(c, "DELETE", parameters);
+  parameters.insert(parameters.end(), {{"part", "offline"}, {"reason", c["--reason"]}});
+  if (!refuse_to_take_over(c, json_answer(preview_of(c, "DELETE", parameters)).root()))
+    return change(c, "DELETE", parameters);
+  // A node of 0.2.0 would delete the weight too.
+  std::erase_if(parameters, [](auto& x) { return x.first == "part" || x.first == "reason"; });
+  parameters.emplace_back("enabled", "true");
+  change(c, "PUT", parameters);
 }
 
 void list_overrides(call& c) {

@@ -184,7 +184,7 @@ override_ptr override_planner::store_whole(const std::string& id, const edited& 
   });
   if (lead.how != override_part::mode::releasing
       && (count_offline(x.parts) > 1 || std::ranges::any_of(x.parts, [&](auto& one) {
-            return one.until_ms != lead.until_ms;
+            return one.until_ms != lead.until_ms && !origin_.expects_one_end;
           })))
     plan_.refusal = {
       ec::unavailable,

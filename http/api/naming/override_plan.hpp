@@ -39,6 +39,8 @@ struct override_origin {
   std::int64_t at_ms = 0;
   /// False while a member runs 0.2.0, whose overrides have no parts.
   bool has_parts = true;
+  /// The caller is written for 0.2.0, where the end of a change replaces that of all others.
+  bool expects_one_end = false;
 };
 
 /// What takes the change of one part back.

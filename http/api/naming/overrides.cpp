@@ -64,13 +64,15 @@ struct override_task {
   /// With `service` null: the group, or empty for all of them.
   std::string group;
   bool is_preview = false;
+  bool expects_one_end = false;
   std::string by;
   /// See `version_set::allows`. Empty for no condition.
   std::string if_version;
   ticket_ptr answer;
 
   override_origin origin() const {
-    return {by, to_ms(node->clock.agreed()), members_understand(node_level, node->cluster)};
+    return {by, to_ms(node->clock.agreed()), members_understand(node_level, node->cluster),
+            expects_one_end};
   }
 
   bool covers(const service_key& x) const {
@@ -286,6 +288,7 @@ override_task read_scope(http_call& c) {
   x.group = c.optional("groupName");
   x.by = c.asked_by();
   x.if_version = c.if_version();
+  x.expects_one_end = x.if_version.empty() && !c.params.find("release");
   x.is_preview = read_flag(c, "preview");
   if (x.is_preview)
     c.audit = audited::refusals;
