@@ -14,9 +14,6 @@ namespace nacre::configs {
 
 namespace {
 
-/// Nacos allows ten gray versions of a configuration.
-constexpr std::size_t grays_max = 10;
-
 /// Uploads are removed if their sender has failed.
 constexpr std::int64_t upload_term_ms = 60'000;
 constexpr std::size_t parts_max = 64;

@@ -59,6 +59,9 @@ struct remove {
   auto fields() { return std::tie(key, gray, user, ip); }
 };
 
+/// Nacos allows ten gray versions of a configuration.
+inline constexpr std::size_t grays_max = 10;
+
 /// Longer contents are sent in parts of this size.
 inline constexpr std::size_t upload_part_bytes = 256 * 1024;
 /// The number of contents whose parts the whole cluster accepts at the same time.

@@ -221,13 +221,18 @@ configs::publish publish_of(const http_call& c, const config_event& x,
                                 .details = x.gray.empty() ? with_all_details(version.details)
                                                           : version.details,
                                 .is_stored = true};
+  for (const auto* name : detail_names) // those that the change has added to a gray version
+    if (x.after.details.contains(name))
+      again.details.try_emplace(name);
   take_message(c, again.details);
   if (auto rule = version.detail(rule_detail); !rule.empty()) {
     again.labelled = labelled_clients{x.gray, std::string(rule), priority_of(version)};
   } else if (x.gray == beta_name) {
     auto entry = c.context().configs.table.find(x.key);
     auto* beta = entry ? entry->gray(beta_name) : nullptr;
-    again.beta_ips = c.optional("betaIps", beta ? beta->clients : c.request.beta_ips);
+    // With the same content, the change may have been about the clients.
+    bool keeps_clients = beta && x.before.md5 != x.after.md5;
+    again.beta_ips = c.optional("betaIps", keeps_clients ? beta->clients : c.request.beta_ips);
     if (again.beta_ips.empty())
       refuse_parameter("the history lacks the clients of beta versions: add a header betaIps");
   } else if (!x.gray.empty()) {
@@ -290,6 +295,10 @@ std::optional<reply> undo_change(http_call& c) {
       back.configs.emplace(back.configs.begin(), removal_of_caller(c, x->key, x->gray));
   if (back.configs.empty())
     refuse_parameter(no_rollback_of_rollouts);
+  if (auto entry = c.context().configs.table.find(last->key);
+      entry && entry->grays.size() >= configs::grays_max && !last->gray.empty()
+      && !entry->gray(last->gray))
+    return conflict_reply("the configuration has no room for another gray version");
   return c.change(std::move(back), c.later(change_number_reply));
 }
 
