@@ -173,8 +173,7 @@ std::vector<change> steps_of(const access_state& state, const role_change& x) {
   for (auto& what : x.grant)
     steps.emplace_back(add_permission{x.role, what});
   for (auto& what : x.revoke)
-    if (std::ranges::count(x.grant, what) == 0)
-      steps.emplace_back(remove_permission{x.role, what});
+    steps.emplace_back(remove_permission{x.role, what});
   for (auto& user : x.remove_users)
     steps.emplace_back(remove_role{x.role, user});
   return steps;

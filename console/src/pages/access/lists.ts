@@ -22,7 +22,8 @@ export interface Role {
 
 /** `nacre/admin/users` */
 export interface Access {
-  users: { name: string; roles: string[] }[];
+  /** `unused`: a label from OIDC, which no account has. */
+  users: { name: string; roles: string[]; unused?: boolean }[];
   roles: Role[];
 }
 
@@ -64,11 +65,13 @@ export const differs = (role: Role, changed: Partial<Role>): boolean =>
 
 function sendRole(from: Role, next: Role, seen: Seen) {
   const json = (x: unknown[]) => (x.length > 0 ? JSON.stringify(x) : undefined);
+  const isRevived = from.users.length === 0 && next.users.length > 0;
   const fields = {
     role: from.name,
     addUsers: json(without(next.users, from.users)),
     removeUsers: json(without(from.users, next.users)),
-    grant: json(without(next.permissions, from.permissions)),
+    // The node empties an unused role before it gives it to the user with its name.
+    grant: json(without(next.permissions, isRevived ? [] : from.permissions)),
     revoke: json(without(from.permissions, next.permissions)),
   };
   return changeSeen("PUT", "nacre/admin/roles", fields, seen);
