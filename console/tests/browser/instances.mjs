@@ -1,6 +1,6 @@
 /** Changes of instances. Each is seen at another node, and taken back. */
 import assert from "node:assert/strict";
-import { ask, becomes, button, change, changes, open, test } from "./kit.mjs";
+import { ask, becomes, button, change, changes, keepPicture, open, test } from "./kit.mjs";
 import { database, dubbo, orders, payments, production, strange } from "./sample.mjs";
 
 const reason = { Reason: strange };
@@ -174,4 +174,25 @@ test("a dialog asks again if fewer instances would be left than it has shown", a
   await dialog.getByText("Available after this change: 2 of 4").waitFor();
   assert.equal(await overrideOf(second), null);
   await override(third);
+});
+
+test("an instance with brackets in its address is found, and goes offline and online", async page => {
+  const service = { name: "bracketed" };
+  const instance = { address: "[fd00::6]:80" };
+  const fields = { serviceName: service.name, ip: "[fd00::6]", port: 80 };
+  const register = method => ask("v3/admin/ns/instance", fields, { method, node: 0 });
+  const state = async () => (await seen(service, instance))?.[0];
+  await register("POST");
+  await choose(page, service, instance);
+  await change(page, "Set weight…", "Set weight", { Weight: "2", "15 min": true });
+  await choose(page, service, instance);
+  await change(page, "Take offline…", "Take offline", { "15 min": true });
+  await becomes(state, "offline");
+  await open(page, `address/${encodeURIComponent("fd00::6")}`, "text=bracketed");
+  await change(page, "Put online…", "Put online");
+  await open(page, "", "text=/put .*fd00::6.* online/");
+  const line = page.getByRole("listitem").filter({ hasText: /put .*fd00::6.* online/ });
+  assert.doesNotMatch(await line.innerText(), /until/);
+  await keepPicture(page, "recent-changes");
+  await register("DELETE");
 });
