@@ -41,6 +41,10 @@ for (const [type, text, line, words] of [
   ["yaml", "a: 1\nb: 2\na: 3\n", 3, /key a, first defined on line 1/],
   ["yaml", "x:\n  a: 1\n  b: 2\n  a: 3\n", 4, /key a, first defined on line 2/],
   ["yaml", "a: 1\n---\nb: 'x\n", 4, /Missing/],
+  ["yaml", "a:\n  b: 1\n   c: 2\n", 3, /one key per line/],
+  ["yaml", "a:\n  b: 1\n\n  # c\n    d: 2\n", 5, /indentation/],
+  ["yaml", "a: b: c\nd: 1\n", 1, /one key per line/],
+  ["yaml", "a:\n  - x\n - y\nb: 1\n", 3, /one key per line/],
   ["yaml", "a: *nowhere\n", 1, /anchor/],
   ["json", '{\n  "a": 1,\n}', 3, /Trailing comma/],
   ["json", '{"a": 1\n "b": 2}', 2, /comma/],
@@ -212,6 +216,17 @@ test("values that only look different are equal", () => {
   same("b: 1\na: {x: 1}", "a:\n  x: 1\nb: 1");
   assert.equal(differing("v: 1.10", "v: 1.1", "yaml").length, 1);
   assert.equal(differing("v: '1'", "v: 1", "yaml").length, 1);
+});
+
+test("quotes make a difference where they change the type of a value", () => {
+  for (const value of ["[a, b]", "{a: 1}", "[]", "off", "Yes", "010", "0o7", "1_000", "12:30", "~"])
+    assert.deepEqual(
+      differing(`a: ${value}`, `a: "${value}"`, "yaml").map(x => [x.left, x.right]),
+      [[value, `"${value}"`]],
+    );
+  for (const value of ["10s", "jdbc:mysql://db/shop?a=b", "two words", "a, b", "订单"])
+    assert.deepEqual(differing(`a: ${value}`, `a: "${value}"`, "yaml"), []);
+  assert.equal(takeKey("ssl: off\n", 'ssl: "off"\n', ["ssl"], "yaml"), 'ssl: "off"\n');
 });
 
 test("texts without keys are compared by lines", () => {

@@ -1,5 +1,6 @@
 /** Reads YAML and JSON as nested keys. */
-import { isAlias, isCollection, isMap, isScalar, parseAllDocuments, type Document } from "yaml";
+import { isAlias, isCollection, isMap, isScalar, parseAllDocuments, parseDocument } from "yaml";
+import type { Document, Scalar } from "yaml";
 import { readJson, type JsonNode } from "../formats/json";
 import { Unreadable } from "../formats/unreadable";
 import type { Node } from "./node";
@@ -17,13 +18,16 @@ function fromJson(text: string, x: JsonNode): Node {
   };
 }
 
-/** Texts that would be a number, a truth value or nothing without quotes. */
-const needsQuotes =
-  /^(?:[-+]?(?:\.\d+|\d+(?:\.\d*)?)(?:e[-+]?\d+)?|0x[\da-f]+|0o[0-7]+|[-+]?\.(?:inf|nan)|true|false|null|~|)$/i;
+/** Whether a text stays the same without quotes. Many applications read YAML 1.1. */
+const isPlain = (value: string): boolean =>
+  (["1.1", "1.2"] as const).every(version => {
+    const { contents, errors } = parseDocument(value, { version, prettyErrors: false });
+    return errors.length === 0 && isScalar(contents) && contents.value === value;
+  });
 
-function shown(text: string, value: unknown, from: number, to: number): string {
-  if (typeof value !== "string") return text.slice(from, to) || "null";
-  return needsQuotes.test(value) ? JSON.stringify(value) : value;
+function shown({ value, type, tag }: Scalar, source: string): string {
+  if (typeof value !== "string") return source || "null";
+  return (type === "PLAIN" && !tag) || isPlain(value) ? value : JSON.stringify(value);
 }
 
 const depthMax = 100;
@@ -37,7 +41,7 @@ function fromYaml(text: string, document: Document, x: unknown, depth = 0): Node
     const anchored = fromYaml(text, document, x.resolve(document), depth + 1);
     return { ...anchored, from, to, isAlias: true };
   }
-  if (isScalar(x)) return { ...value, text: shown(text, x.value, from, to) };
+  if (isScalar(x)) return { ...value, text: shown(x, text.slice(from, to)) };
   if (!isCollection(x)) return value;
   const isFlow = x.flow === true;
   const items = isMap(x)

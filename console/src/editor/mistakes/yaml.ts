@@ -56,12 +56,20 @@ function badAliases(document: Document): Mistake[] {
   return found;
 }
 
+/** For a key that is indented too far, the library reports the value or comment before it. */
+function placeOf(text: string, { code, pos: [from, to] }: YAMLError) {
+  if (code !== "BLOCK_AS_IMPLICIT_KEY" && code !== "BAD_INDENT") return { from, to };
+  const before = code === "BAD_INDENT" ? /^(?:\s|#.*)*/ : /^(?!\s*- )(?:(?!:\s).)*\n(?:\s|#.*)*/;
+  const skipped = before.exec(text.slice(from))?.[0].length ?? 0;
+  return { from: from + skipped, to: Math.max(to, from + skipped + 1) };
+}
+
 export function mistakesInYaml(text: string): Mistake[] {
   const all = parseAllDocuments(text, { prettyErrors: false, uniqueKeys: false });
   return [...all].flatMap(document => {
     // One wrong character can cause many errors after it.
     const [first] = document.errors;
-    if (first) return [{ from: first.pos[0], to: first.pos[1], text: textOf(first.code) }];
+    if (first) return [{ ...placeOf(text, first), text: textOf(first.code) }];
     return [...duplicates(text, document), ...badAliases(document)];
   });
 }

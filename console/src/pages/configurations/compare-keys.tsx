@@ -30,8 +30,10 @@ export function statesOf(
   if (!all || !left || !changed) return undefined;
   const places = new Map(all.map((x, i) => [idOf(x), i]));
   const others = new Map(all.map(x => [idOf(x), x.right]));
+  // After a deletion, the next element of a list has its place, and may differ too.
+  const open = new Set(left.filter(x => x.left !== x.right).map(idOf));
   const taken = changed
-    .filter(x => x.left !== x.right)
+    .filter(x => x.left !== x.right && !open.has(idOf(x)))
     .map((x): KeyState => ({ ...x, right: others.get(idOf(x)) ?? x.right, state: "taken" }));
   const isTaken = new Set(taken.map(idOf));
   const rest = left

@@ -108,14 +108,15 @@ export function CompareOne({ sides, ...keysOfSides }: Sides & { sides: Component
         </div>
         {!a.version && !a.isMissing && <Waiting of={a.known} />}
         {!b.version && !b.isMissing && <Waiting of={b.known} />}
-        {keys ? (
+        {keys && (
           <KeyTable
             rows={keys.filter(x => isAll || x.state !== "equal")}
             left={namespaceName(left.namespace)}
             right={namespaceName(right.namespace)}
             onTake={canChange ? take : undefined}
           />
-        ) : (
+        )}
+        {!keys?.some(x => x.state !== "equal") && (
           <Texts {...keysOfSides} both={both} canChange={canChange} />
         )}
         {editing.isDraft && canChange && <DraftBar configKey={left} both={both} />}
@@ -138,7 +139,7 @@ const ShownKeys = ({ isAll, onChange }: { isAll: boolean; onChange: (x: boolean)
   />
 );
 
-/** The comparison of texts that have no keys. */
+/** The comparison of texts that have no keys, or the same values. */
 function Texts({ left, right, both, canChange }: Sides & { both: Both; canChange: boolean }) {
   const { kit, areThere, editing, other } = both;
   const { text, details } = editing.current;
