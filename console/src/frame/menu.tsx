@@ -4,6 +4,7 @@ import { useLive } from "../api/live";
 import { useMe } from "../api/me";
 import { keep, setting } from "../api/settings";
 import { leaveBriefly } from "../api/unsaved";
+import { awaitsApproval, type Drafts } from "../pages/review/model";
 import { Button, LinkButton } from "../parts/basics";
 import { openDialog } from "../parts/dialog";
 import { language, t } from "../words/language";
@@ -91,8 +92,8 @@ export function Menu({
 }) {
   const me = useMe();
   const current = entryOf[page] ?? page;
-  const drafts = useLive<{ drafts: { state: string }[] }>(draftsPath).answer?.drafts ?? [];
-  const pending = drafts.filter(x => x.state === "pending").length;
+  const drafts = useLive<Drafts>(draftsPath).answer?.drafts ?? [];
+  const pending = drafts.filter(awaitsApproval).length;
   return (
     <aside class={isOpen ? "rail open" : "rail"}>
       <div class="row apart">

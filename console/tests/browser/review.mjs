@@ -1,7 +1,19 @@
 /** Drafts in the namespace `finance`, which requires a review. The author has submitted 1 to 4. */
 import assert from "node:assert/strict";
 import { append } from "./config-steps.mjs";
-import { arrive, ask, becomes, button, change, changes, open, plan, test } from "./kit.mjs";
+import {
+  arrive,
+  ask,
+  becomes,
+  button,
+  change,
+  changes,
+  keepPicture,
+  open,
+  plan,
+  test,
+  tokenOf,
+} from "./kit.mjs";
 import {
   drafts,
   finance,
@@ -141,4 +153,85 @@ test("review: a broken rollout is submitted, approved and published", async page
   await becomes(content(dataId), text);
   assert.deepEqual(author.complaints, []);
   await author.context.close();
+});
+
+/** Submits a draft as the author. Returns its id. */
+async function submit(dataId, fields) {
+  const headers = { Authorization: `Bearer ${await tokenOf(users.author)}` };
+  const options = { method: "POST", node: 0, headers };
+  return (await ask("nacre/admin/drafts", { ...here, dataId, ...fields }, options)).id;
+}
+
+async function decide(decision, id) {
+  const { digest } = await ask("nacre/admin/drafts/comparison", { id }, { node: 0 });
+  await ask(`nacre/admin/drafts/${decision}`, { id, digest }, { method: "POST", node: 0 });
+}
+
+const openDraft = (page, id) => open(page, `drafts/${id}?ns=${finance.id}`, ".cm-content");
+
+test(
+  "review: a rejected draft is edited again with its target, and only merged after a change",
+  async page => {
+    const dataId = "again.txt";
+    await decide("approve", await submit(dataId, { content: "first" }));
+    const id = await submit(dataId, { content: "second", betaIps: "10.0.0.7", message: "why" });
+    await decide("reject", id);
+    await openDraft(page, id);
+    await button(page, "Edit again").click();
+    await button(page, "Submit for review…").click();
+    const dialog = page.getByRole("dialog");
+    assert.equal(await dialog.getByLabel(/^IP addresses/).inputValue(), "10.0.0.7");
+    await button(dialog, "Submit for review").click();
+    await becomes(draft(dataId, "state", "gray", "message"), ["pending", "beta", "why"]);
+    await dialog.waitFor({ state: "detached" });
+    await decide("reject", (await draft(dataId, "id")())[0]);
+
+    await decide("approve", await submit(dataId, { content: "third" }));
+    await open(page, `drafts/${id}?ns=${finance.id}`, ".cm-content >> text=third");
+    await button(page, "Edit again").click();
+    await button(page, "Merge…").waitFor();
+  },
+  { user: users.author },
+);
+
+test("review: an outdated draft doesn't await approval", async page => {
+  const waiting = async () => {
+    await page.goto("about:blank");
+    await open(page, `drafts?ns=${finance.id}`, "table");
+    const [, count] = /(\d+) awaiting approval,/.exec(await page.locator("main").innerText());
+    return [count, await page.locator(".rail").getByRole("link", { name: "Reviews" }).innerText()];
+  };
+  await submit("waits.txt", { content: "1" });
+  const before = await waiting();
+  const first = await submit("twice.txt", { content: "1" });
+  await submit("twice.txt", { content: "2" });
+  await decide("approve", first);
+  assert.deepEqual(await waiting(), before);
+  await open(page, "", `text=/Awaiting review in .*: ${before[0]} draft/`);
+});
+
+test("review: a draft that stops a gray release shows its clients and what they get", async page => {
+  const dataId = "stopped.txt";
+  await decide("approve", await submit(dataId, { content: "stable" }));
+  await decide("approve", await submit(dataId, { content: "trial", betaIps: "10.0.0.7,10.0.0.8" }));
+  const id = await submit(dataId, { action: "remove", grayName: "beta" });
+  await openDraft(page, id);
+  await page.getByText("return to the published version: 10.0.0.7, 10.0.0.8").waitFor();
+  await page.locator(".cm-content >> text=stable").first().waitFor();
+  assert.equal(await page.getByText("(deleted)").count(), 0);
+  await keepPicture(page, "draft-stops-gray");
+  const chinese = await arrive({ language: "zh-CN" });
+  await openDraft(chinese.page, id);
+  await chinese.page.getByText("以下客户端将恢复为已发布的版本").waitFor();
+  await keepPicture(chinese.page, "draft-stops-gray-zh");
+  await chinese.context.close();
+});
+
+test("review: a new configuration has a page while its draft is open", async page => {
+  const id = await submit("planned.txt", { content: "1" });
+  await openDraft(page, id);
+  await page.getByRole("link", { name: "planned.txt" }).click();
+  await page.getByText("This configuration is not published to all clients.").waitFor();
+  await page.getByRole("link", { name: `Draft ${id} by` }).waitFor();
+  await keepPicture(page, "planned");
 });

@@ -52,6 +52,19 @@ void write_draft(json_writer& out, const config_draft& x, const config_entry* en
   write_or_null(out, "reason", x.reason);
 }
 
+void write_compared(json_writer& out, const http_call& c, const config_version& x,
+                    std::string_view clients) {
+  auto content = read_content(c.context(), x);
+  if (!content)
+    refuse_review(503, "this node doesn't have the present content yet, try again");
+  auto text = *content;
+  make_valid_utf8(text);
+  out.begin_object().field("content", text).field("md5", x.md5);
+  out.field("clients", clients).field("encryptedDataKey", x.encrypted_key);
+  write_details_of_draft(out, x.details);
+  out.end_object();
+}
+
 /// The version as it is now, with which the draft is compared.
 void write_current(json_writer& out, const http_call& c, const config_draft& x,
                    const config_entry* entry) {
@@ -62,19 +75,12 @@ void write_current(json_writer& out, const http_call& c, const config_draft& x,
     gray = &entry->grays.front();
     version = &gray->version;
   }
-  if (!version) {
+  if (version)
+    write_compared(out.key("current"), c, *version, gray ? gray->clients : "");
+  else
     out.null_field("current");
-    return;
-  }
-  auto content = read_content(c.context(), *version);
-  if (!content)
-    refuse_review(503, "this node doesn't have the present content yet, try again");
-  auto text = *content;
-  make_valid_utf8(text);
-  out.key("current").begin_object().field("content", text).field("md5", version->md5);
-  out.field("clients", gray ? gray->clients : "").field("encryptedDataKey", version->encrypted_key);
-  write_details_of_draft(out, version->details);
-  out.end_object();
+  if (gray && entry->formal) // its clients return to this one
+    write_compared(out.key("formal"), c, entry->formal, "");
 }
 
 /// The version as it would be, including the details that it leaves unchanged.
@@ -205,6 +211,7 @@ std::optional<reply> compare_draft(http_call& c) {
   json_writer out;
   write_draft(out.begin_object(), *draft, entry.get(), user_of(c));
   out.field("digest", draft->digest);
+  out.field("baseChanged", reviews::is_outdated(*draft, entry.get()));
   write_current(out, c, *draft, entry.get());
   write_proposed(out, *draft, entry.get());
   if (const auto* publish = std::get_if<configs::publish>(&draft->what);

@@ -1,5 +1,6 @@
 /** One configuration: what it contains, who has it, and how it came about. */
 import type { ComponentChildren } from "preact";
+import { draftsPath } from "../../api/answers";
 import { useLive } from "../../api/live";
 import { useMe } from "../../api/me";
 import type { AllNodes } from "../../api/node";
@@ -19,7 +20,7 @@ import { openDialog } from "../../parts/dialog";
 import { Namespace, namespaceName } from "../../parts/namespace";
 import { Waiting } from "../../parts/waiting";
 import { phrase, sentence, t } from "../../words/language";
-import { useNeedsReview } from "../review/model";
+import { useNeedsReview, type Drafts } from "../review/model";
 import { OpenDrafts } from "../review/open-drafts";
 import { ClientsPart } from "./clients";
 import { CloneDialog } from "./clone";
@@ -71,6 +72,7 @@ function useConfig(key: ConfigKey) {
     isMissing ? "v3/console/cs/history/list" : undefined,
     { ...fieldsOf(key), pageNo: 1, pageSize: 1 },
   );
+  const { answer: open } = useLive<Drafts>(isMissing ? draftsPath : undefined, fieldsOf(key));
   const row = list?.configs.find(x => x.groupName === key.group && x.dataId === key.dataId);
   const last = history?.pageItems[0];
   return {
@@ -80,8 +82,8 @@ function useConfig(key: ConfigKey) {
     gray: row?.gray,
     /** The last change, if there is no version for all clients. */
     last,
-    isReady: isMissing ? !!history && !!list : !!known.answer,
-    isUnknown: isMissing && !last && !row && !readDraft(key),
+    isReady: isMissing ? !!history && !!list && !!open : !!known.answer,
+    isUnknown: isMissing && !last && !row && !readDraft(key) && !open?.drafts.length,
   };
 }
 

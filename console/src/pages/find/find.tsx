@@ -12,7 +12,7 @@ import { byCount, bytes, number, phrase, plural, t } from "../../words/language"
 import type { Rollouts } from "../configurations/rollouts";
 import { NodeChart, type Charts } from "../operation/charts";
 import { doubtAbout, isUnready, Problems } from "../operation/problems";
-import type { Drafts } from "../review/model";
+import { awaitsApproval, type Drafts } from "../review/model";
 import { OutageNotices, outagesOf, ReviewNotices, RolloutList, type Outages } from "./attention";
 import { ChangeList, type Changes } from "./changes";
 import { FirstHour } from "./first-hour";
@@ -46,13 +46,9 @@ function Answer({
     !isUnready(status) &&
     status.problems.some(x => x.name === "no-leader" && x.node === status.self)
   )
-    return (
-      <>
-        {phrase(
-          "{0} Service discovery still works, but configurations can't be changed.",
-          <span class="fails">{up < all ? down(all - up) : t("The cluster has no leader.")}</span>,
-        )}
-      </>
+    return phrase(
+      "{0} Service discovery still works, but configurations can't be changed.",
+      <span class="fails">{up < all ? down(all - up) : t("The cluster has no leader.")}</span>,
     );
   if (!isUnready(status) && up + drained < all)
     return (
@@ -93,7 +89,7 @@ export const FindPage: Page = () => {
     return (
       <FirstHour status={now}>{problems.length > 0 && <Problems problems={problems} />}</FirstHour>
     );
-  const pending = drafts?.filter(x => x.state === "pending") ?? [];
+  const pending = drafts?.filter(awaitsApproval) ?? [];
   const issues = problems.length + outages.found + pending.length;
   const isKnown = !!completeAnswersOf(unavailable) && !!drafts;
   const nodes = now.mode === "standalone" ? [now] : completeAnswersOf(all.answer);

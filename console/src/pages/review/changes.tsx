@@ -22,6 +22,9 @@ function fieldsIn(x: ComparedVersion | null): Record<string, string | undefined>
 
 export function DraftChanges({ draft, isFirst }: { draft: ComparedDraft; isFirst?: boolean }) {
   const { current, proposed } = draft;
+  const restored = draft.action === "remove" && draft.gray ? draft.formal : undefined;
+  const clients = restored && current?.clients.replaceAll(",", ", "); // none for a tag
+  const remainder = restored ? t("Published version") : t("(deleted)");
   const { notice } = useDraftSyntax(draft);
   const canApply = isOpen(draft) && !draft.outdated;
   return (
@@ -40,12 +43,13 @@ export function DraftChanges({ draft, isFirst }: { draft: ComparedDraft; isFirst
           staysOpen={proposed?.content === current?.content}
         />
       )}
+      {clients && <p>{sentence("These clients return to the published version: {0}", clients)}</p>}
       <Comparison
         old={current?.content ?? ""}
-        next={proposed?.content ?? ""}
+        next={(proposed ?? restored)?.content ?? ""}
         type={(proposed ?? current)?.details.type ?? "text"}
-        oldTitle={current ? t("Current") : t("(empty)")}
-        nextTitle={proposed ? sentence("Draft {0}", draft.id) : t("(deleted)")}
+        oldTitle={restored ? t("Gray version") : current ? t("Current") : t("(empty)")}
+        nextTitle={proposed ? sentence("Draft {0}", draft.id) : remainder}
         isFirst={!!isFirst}
       />
       {proposed && <DetailChanges old={fieldsIn(current)} next={fieldsIn(proposed)} />}

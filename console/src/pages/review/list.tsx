@@ -9,6 +9,7 @@ import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { clock, phrase, plural, sentence, t } from "../../words/language";
 import {
+  awaitsApproval,
   isOpen,
   keyOfDraft,
   reviewPath,
@@ -20,14 +21,13 @@ import {
 import { DraftState, proposalText } from "./words";
 
 function answerOf(namespace: string, open: DraftRow[], needsReview: boolean): string {
-  const pending = open.filter(x => x.state === "pending").length;
   if (open.length > 0)
     return sentence(
       "{0} in {1}: {2} awaiting approval, {3} scheduled.",
       plural(open.length, "open draft"),
       namespace,
-      pending,
-      open.length - pending,
+      open.filter(awaitsApproval).length,
+      open.filter(x => x.state === "scheduled" && !x.outdated).length,
     );
   return needsReview
     ? sentence("No open drafts in {0}.", namespace)

@@ -56,7 +56,11 @@ export interface ComparedVersion {
 /** `nacre/admin/drafts/comparison` */
 export interface ComparedDraft extends DraftRow {
   digest: string;
+  /** Like `outdated`, but also for a closed draft. */
+  baseChanged: boolean;
   current: ComparedVersion | null;
+  /** The version for all clients, if `current` is a gray one. */
+  formal?: ComparedVersion;
   /** Null for a removal, and once it is published. */
   proposed: ComparedVersion | null;
   /** Null for a removal, and once it is closed. */
@@ -64,6 +68,8 @@ export interface ComparedDraft extends DraftRow {
 }
 
 export const isOpen = (x: DraftRow): boolean => x.state === "pending" || x.state === "scheduled";
+
+export const awaitsApproval = (x: DraftRow): boolean => x.state === "pending" && !x.outdated;
 
 export const keyOfDraft = (x: DraftRow): ConfigKey => ({
   namespace: x.namespaceId,

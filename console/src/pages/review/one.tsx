@@ -10,13 +10,14 @@ import { openDialog } from "../../parts/dialog";
 import { Namespace } from "../../parts/namespace";
 import { MissingPage, Waiting } from "../../parts/waiting";
 import { exactTime, phrase, sentence, t } from "../../words/language";
+import { tagOf, type Target } from "../configurations/changes";
 import { readDraft, writeDraft } from "../configurations/drafts";
 import { detailsIn } from "../configurations/model";
 import { mayChange } from "../configurations/rights";
 import { toRollout } from "../configurations/rollouts";
 import { DraftChanges } from "./changes";
 import { ApproveDialog, RejectDialog, WithdrawDialog } from "./decisions";
-import { isOpen, keyOfDraft, type ComparedDraft } from "./model";
+import { awaitsApproval, isOpen, keyOfDraft, type ComparedDraft } from "./model";
 import { DraftState, proposalText, startsRollout } from "./words";
 
 function answerOf(x: ComparedDraft): ComponentChildren {
@@ -53,9 +54,15 @@ function answerOf(x: ComparedDraft): ComponentChildren {
 /** Puts the text into the editor. If it is outdated, the editor offers to merge it. */
 function editAgain(x: ComparedDraft): void {
   const key = keyOfDraft(x);
-  // The version that a closed or outdated draft started from is not known.
-  const { content, details } = x.proposed!;
-  writeDraft(key, { text: content, details: detailsIn(details) });
+  const contentIn = (y = x.proposed!) => ({ text: y.content, details: detailsIn(y.details) });
+  const base = x.current && !x.baseChanged ? contentIn(x.formal ?? x.current) : undefined;
+  const audience: Target =
+    x.gray === "beta"
+      ? { kind: "addresses", clients: x.proposed!.clients }
+      : x.gray.startsWith("tag_")
+        ? { kind: "tag", tag: tagOf(x.gray) }
+        : { kind: "all", isInSteps: startsRollout(x) };
+  writeDraft(key, { ...contentIn(), base, entered: { audience, message: x.message } });
   go(toConfig(key.namespace, key.group, key.dataId));
 }
 
@@ -76,7 +83,7 @@ function Actions({ draft }: { draft: ComparedDraft }) {
       {canDecide && (
         <Act onClick={() => openDialog(<RejectDialog draft={draft} />)}>{t("Reject…")}</Act>
       )}
-      {canDecide && draft.state === "pending" && !draft.outdated && (
+      {canDecide && awaitsApproval(draft) && (
         <Act kind="main" onClick={() => openDialog(<ApproveDialog draft={draft} />)}>
           {t("Approve…")}
         </Act>
@@ -111,7 +118,7 @@ export function DraftPage({ id }: { id: string }) {
           <a href={to("drafts", "", { ns: key.namespace })}>{t("Reviews")}</a>,
           <Namespace id={key.namespace} />,
           key.group,
-          <ConfigLink {...key} />,
+          draft.current || isOpen(draft) ? <ConfigLink {...key} /> : key.dataId,
         ]}
         title={sentence("Draft {0}", draft.id)}
         answer={answerOf(draft)}

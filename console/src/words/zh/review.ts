@@ -28,6 +28,7 @@ export const review = {
   "Draft {0} by {1}": "{1} 的草稿 {0}",
   Author: "提交人",
   "Publish at": "发布时间",
+  "These clients return to the published version: {0}": "以下客户端将恢复为已发布的版本：{0}",
   "open draft": "份未完成的草稿",
   "Open drafts": "未完成",
   "Closed drafts": "已结束",
