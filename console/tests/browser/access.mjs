@@ -1,6 +1,17 @@
 /** Namespaces, users, roles and logins. */
 import assert from "node:assert/strict";
-import { ask, becomes, button, change, changes, logIn, open, plan, test } from "./kit.mjs";
+import {
+  ask,
+  becomes,
+  button,
+  change,
+  changes,
+  keepPicture,
+  logIn,
+  open,
+  plan,
+  test,
+} from "./kit.mjs";
 import { append } from "./config-steps.mjs";
 import { gateway, production, strange, users } from "./sample.mjs";
 
@@ -198,4 +209,52 @@ test(
     assert.equal(await page.getByText("private").count(), 0);
   },
   { expects: /status 403/ },
+);
+
+test("permissions: patterns keep their meaning, and a choice is saved without adding it", async page => {
+  const [username, role] = ["patterns", "patterns"];
+  const post = (name, fields) => ask(`v3/auth/${name}`, fields, { method: "POST", node: 0 });
+  await post("user", { username, password: "a long password" });
+  await post("role", { username, role });
+  const shown = {
+    "public:*:*/order*": "public:*:*/order*",
+    "public:*:config*": "public:*:config*",
+    "public:*:naming/providers:a.B:1:": "service providers:a.B:1: in public",
+  };
+  for (const resource of Object.keys(shown))
+    await post("permission", { role, resource, action: "r" });
+  await open(page, "users", "text=read public:*:config*");
+  await button(row(page, /^patterns /), "Permissions…").click();
+  const dialog = page.getByRole("dialog");
+  for (const x of Object.values(shown))
+    await dialog.getByText(`read ${x}`, { exact: true }).waitFor();
+  await dialog.getByLabel("Group").pressSequentially("pay");
+  await dialog.getByLabel("Resource").selectOption("all configurations");
+  await dialog.getByLabel("Name", { exact: true }).pressSequentially("a.yaml");
+  await keepPicture(page, "permissions");
+  await button(dialog, "Add permission").click();
+  await dialog.getByLabel("Resource").selectOption("all AI resources");
+  await dialog.getByLabel("Name", { exact: true }).fill("");
+  assert.equal(await dialog.getByLabel("Group").count(), 0);
+  await button(dialog, "Save").click();
+  const all = [...Object.keys(shown), "public:pay:config/a.yaml", "public:*:ai/*"];
+  await becomes(permissions(username), all.map(x => `${x} r`).sort());
+  await ask("nacre/admin/users", { username }, { method: "DELETE" });
+});
+
+test(
+  "names: a namespace's form names the refused character, in Chinese",
+  async page => {
+    await open(page, "namespaces", "table");
+    await page.getByRole("button", { name: /建命名空间/ }).click();
+    const dialog = page.getByRole("dialog");
+    const submit = dialog.locator("[type=submit]");
+    await dialog.getByLabel(/^名称/).fill("R&D (dev) #1");
+    await dialog.getByText("名称不能包含“&”。").waitFor();
+    assert.ok(await submit.isDisabled());
+    await keepPicture(page, "namespace-name-zh");
+    await dialog.getByLabel(/^名称/).fill("研发 (dev) 1");
+    await becomes(() => submit.isDisabled(), false);
+  },
+  { language: "zh-CN" },
 );

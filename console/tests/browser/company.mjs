@@ -155,3 +155,16 @@ test("company: the removal of an entry for the other kind of login claims no end
     .getByText(`Deleted ${name}. Ending their logins needs this kind of company login`)
     .waitFor();
 });
+
+test("company: Check access doesn't allow a label that no account has", async page => {
+  await allow("oidc:frank");
+  await open(page, "users", "table");
+  const check = page.locator("section").filter({ hasText: "Check access" }).last();
+  await check.getByLabel("Name", { exact: true }).fill("app.yaml");
+  await check.getByLabel("User").selectOption("oidc:frank");
+  await check.getByText("oidc:frank applies to nobody").waitFor();
+  await keepPicture(page, "company-unused");
+  await check.getByLabel("User").selectOption("nacos");
+  await check.getByText("Allowed: nacos").waitFor();
+  await remove("v3/auth/user", { username: "oidc:frank" });
+});

@@ -21,8 +21,12 @@ std::optional<reply> show_access(http_call& c) {
   std::map<std::string_view, std::pair<std::vector<std::string>, std::vector<permission>>> roles;
   json_writer out;
   out.begin_object().key("users").begin_array();
+  const auto& opts = c.context().options.access;
   for (const auto& [name, record] : state.users) {
-    out.begin_object().field("name", name).key("roles").begin_array();
+    out.begin_object().field("name", name);
+    if (opts.uses_oidc() && opts.oidc.name_claims.empty() && is_bare_label(state, name))
+      out.field("unused", true);
+    out.key("roles").begin_array();
     if (auto own = state.roles.find(name); own != state.roles.end())
       for (const auto& role : own->second) {
         out.string(role);

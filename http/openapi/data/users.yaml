@@ -100,6 +100,7 @@ operations:
 
   - routes:
       GET /nacre/admin/users: listUsersAndRoles
+    description: An entry for OIDC has `unused` if it applies to nobody, unless its name is a user's `sub`.
   - routes:
       POST /nacre/admin/users: createUserWithRole
     description: With `grant`, the user gets a role of the same name. The status is 409 if others have that role.

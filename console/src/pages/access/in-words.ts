@@ -4,10 +4,10 @@ import { sentence, t } from "../../words/language";
 import type { Permission } from "./lists";
 
 export function thingInWords(resource: string): string {
-  const [namespace = "", group = "*", name = "*"] = resource.split(":");
-  if (resource === "*" || (namespace === "*" && group === "*" && name === "*"))
-    return t("all resources");
-  const [kind = "*", one = "*"] = name.split("/");
+  if (resource === "*" || resource === "*:*:*") return t("all resources");
+  const parts = /^([^:]*):([^:]+):(?:\*|(config|naming|ai)\/(.+))$/.exec(resource);
+  if (!parts) return resource;
+  const [, namespace = "", group = "", kind = "*", one = "*"] = parts;
   const what =
     kind === "*"
       ? t("all resources")

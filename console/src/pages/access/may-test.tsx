@@ -14,7 +14,7 @@ export function MayTest({ access, namespaces }: { access: Access; namespaces: st
   const [kind, setKind] = useState<"config" | "naming">("config");
   const [name, setName] = useState("");
   const [namespace, setNamespace] = useState("public");
-  const roles = access.users.find(x => x.name === user)?.roles ?? [];
+  const { roles = [], unused } = access.users.find(x => x.name === user) ?? {};
   const thing = ungrouped(name || "*");
   const resource = resourceOf(namespace, thing.group, `${kind}/${thing.name}`);
   const found = permissionsOf(access, roles).find(
@@ -73,7 +73,9 @@ export function MayTest({ access, namespaces }: { access: Access; namespaces: st
       </div>
       {name && user && (
         <p role="status">
-          {isAdmin(roles) ? (
+          {unused ? (
+            <State kind="warns">{phrase("{0} applies to nobody, unless it is a sub", user)}</State>
+          ) : isAdmin(roles) ? (
             <State kind="works">{phrase("Allowed: {0} is an administrator", user)}</State>
           ) : found ? (
             <State kind="works">{phrase("Allowed: {0} can {1}", user, inWords(found))}</State>
@@ -81,7 +83,7 @@ export function MayTest({ access, namespaces }: { access: Access; namespaces: st
             <State kind="fails">{phrase("Denied: {0} has no matching permission", user)}</State>
           )}{" "}
           <code class="faint small">{resource}</code>
-          {isOutsider(user) && !found && !isAdmin(roles) && (
+          {isOutsider(user) && !unused && !found && !isAdmin(roles) && (
             <span class="soft"> {t("Groups may grant this user more permissions.")}</span>
           )}
         </p>

@@ -58,6 +58,12 @@ const newId = (): string =>
     (crypto.getRandomValues(new Uint8Array(1))[0]! % 16).toString(16),
   );
 
+/** Nacos refuses these characters. */
+function complaintAbout(name: string) {
+  const wrong = /[@#$%^&*]/.exec(name)?.[0];
+  return wrong && <span class="fails">{sentence("The name can't contain “{0}”.", wrong)}</span>;
+}
+
 function CreateNamespace() {
   const [name, setName] = useState("");
   const [typedId, setId] = useState("");
@@ -70,7 +76,7 @@ function CreateNamespace() {
     <Ask
       title={t("Create namespace")}
       confirm={t("Create")}
-      isReady={!!name && isValid && !isTaken}
+      isReady={!!name && !complaintAbout(name) && isValid && !isTaken}
       taken={t("A namespace with this ID already exists.")}
       act={async () => {
         const { after } = await create({ namespaceId: id, name, description });
@@ -85,6 +91,7 @@ function CreateNamespace() {
           maxLength={128}
           onInput={e => setName(e.currentTarget.value.trim())}
         />
+        {complaintAbout(name)}
       </label>
       <label class="wide">
         {t("ID (optional)")}
@@ -119,7 +126,7 @@ function ChangeNamespace(props: { row: NamespaceRow }) {
     <Ask
       title={sentence("Edit namespace {0}", row.name)}
       confirm={t("Save")}
-      isReady={!!name.trim()}
+      isReady={!!name.trim() && !complaintAbout(name)}
       rebase={rebase}
       act={async () => {
         const seen = { name: row.name, versions: [row.version] };
@@ -130,6 +137,7 @@ function ChangeNamespace(props: { row: NamespaceRow }) {
       <label class="wide">
         {t("Name")}
         <input class="field" required value={name} onInput={e => rename(e.currentTarget.value)} />
+        {complaintAbout(name)}
         <span class="soft">
           {phrase("Clients keep using the ID {0}.", <code>{row.namespaceId}</code>)}
         </span>

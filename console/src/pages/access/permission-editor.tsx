@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import type { NamespaceRow } from "../../api/answers";
 import { Button } from "../../parts/basics";
 import { namespaceName } from "../../parts/namespace";
+import { without } from "../../parts/rebase";
 import { t } from "../../words/language";
 import { inWords } from "./in-words";
 import type { Permission } from "./lists";
@@ -16,26 +17,34 @@ export function PermissionEditor({
   onChange: (x: Permission[]) => void;
   namespaces: NamespaceRow[];
 }) {
-  const [action, setAction] = useState("r");
-  const [what, setWhat] = useState("*");
-  const [group, setGroup] = useState("");
-  const [namespace, setNamespace] = useState("public");
-  const add = () => {
-    const resource = `${namespace}:${group || "*"}:${what}`;
-    if (!permissions.some(x => x.resource === resource && x.action === action))
-      onChange([...permissions, { resource, action }]);
+  const [choice, set] = useState({ action: "r", what: "*", group: "", name: "", ns: "public" });
+  /** The list has the choice at once, so that it is saved. It follows the fields until "Add". */
+  const [listed, setListed] = useState<Permission[]>([]);
+  const choose = (changed?: Partial<typeof choice>) => {
+    const x = { ...choice, ...changed };
+    const group = (x.what !== "ai/*" && x.group) || "*"; // AI resources have none
+    const resource = `${x.ns}:${group}:${x.what.replace("/*", () => `/${x.name || "*"}`)}`;
+    const others = without(permissions, listed);
+    const added = without([{ resource, action: x.action }], others);
+    set(x);
+    setListed(changed ? added : []);
+    onChange([...others, ...added]);
   };
-  const select = (
-    label: string,
-    value: string,
-    set: (x: string) => void,
-    options: [string, string][],
-  ) => (
+  const input = (label: string, key: "group" | "name", placeholder: string) => (
+    <input
+      class="field"
+      aria-label={label}
+      placeholder={placeholder}
+      value={choice[key]}
+      onInput={e => choose({ [key]: e.currentTarget.value.trim() })}
+    />
+  );
+  const select = (label: string, key: keyof typeof choice, options: [string, string][]) => (
     <select
       class="field"
       aria-label={label}
-      value={value}
-      onChange={e => set(e.currentTarget.value)}
+      value={choice[key]}
+      onChange={e => choose({ [key]: e.currentTarget.value })}
     >
       {options.map(([id, text]) => (
         <option key={id} value={id}>
@@ -58,28 +67,23 @@ export function PermissionEditor({
         ))}
       </div>
       <div class="row">
-        {select(t("Action"), action, setAction, [
+        {select(t("Action"), "action", [
           ["r", t("read")],
           ["rw", t("read and write")],
         ])}
-        {select(t("Resource"), what, setWhat, [
+        {select(t("Resource"), "what", [
           ["*", t("all resources")],
           ["config/*", t("all configurations")],
           ["naming/*", t("all services")],
           ["ai/*", t("all AI resources")],
         ])}
-        <input
-          class="field"
-          aria-label={t("Group")}
-          placeholder={t("Any group")}
-          value={group}
-          onInput={e => setGroup(e.currentTarget.value.trim())}
-        />
-        {select(t("Namespace"), namespace, setNamespace, [
+        {choice.what !== "ai/*" && input(t("Group"), "group", t("Any group"))}
+        {choice.what !== "*" && input(t("Name"), "name", t("Any name"))}
+        {select(t("Namespace"), "ns", [
           ...namespaces.map(x => [x.namespaceId, namespaceName(x.namespaceId)] as [string, string]),
           ["*", t("all namespaces")],
         ])}
-        <Button onClick={add}>{t("Add permission")}</Button>
+        <Button onClick={() => choose()}>{t("Add permission")}</Button>
       </div>
     </>
   );
