@@ -13,6 +13,8 @@ export interface Me {
   self: string;
   version: string;
   hasAdmin: boolean;
+  /** Whether data IDs and groups can only have ASCII letters. */
+  asciiNames?: boolean;
   /** Where users come from, besides the cluster itself. */
   companyLogin?: "ldap" | "oidc";
   /** Only users who come from there have groups. */

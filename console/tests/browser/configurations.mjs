@@ -1,7 +1,7 @@
 /** Changes of configurations, from the editor to the history. */
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
-import { ask, becomes, button, change, changes, keepPicture, open, test } from "./kit.mjs";
+import { ask, becomes, button, change, changes, keepPicture, open, rewrite, test } from "./kit.mjs";
 import {
   gateway,
   limit,
@@ -225,4 +225,35 @@ test("the editor fills the window, and the page shows the md5", async page => {
   await button(page, "Full screen").click();
   await becomes(async () => (await page.locator(".editor").boundingBox()).width, 1366);
   await button(page, "Exit full screen").click();
+});
+
+test("names: the forms name a character that the node refuses in a data ID", async page => {
+  const complaint = page.getByText("Names can't contain “订”.");
+  await open(page, "configurations/~new?ns=public", ".cm-content");
+  await page.locator(".cm-content").click();
+  await page.keyboard.type("a: 1");
+  await page.getByLabel("Data ID").fill("订单.yaml");
+  await complaint.waitFor();
+  assert.ok(await button(page, "Publish…").isDisabled());
+  await keepPicture(page, "data-id");
+  await page.getByLabel("Data ID").fill("a-b_c:1.yaml");
+  await change(page, "Publish…", "Publish");
+  await button(page, "Clone…").click();
+  await page.getByRole("dialog").getByLabel("Data ID").fill("订单.yaml");
+  await complaint.waitFor();
+});
+
+test("clients with a gray version are not called up to date", async page => {
+  const key = { dataId: "canary.txt", groupName: "DEFAULT_GROUP", namespaceId: "public" };
+  await ask("v3/console/cs/config", { ...key, content: "1" }, { method: "POST", node: 0 });
+  await rewrite(page, "configs/listening", all => {
+    for (const { answer } of all.nodes.slice(0, 1))
+      for (const x of [answer.total, ...answer.configs])
+        Object.assign(x, { clients: 3, late: 0, gray: 2 });
+  });
+  for (const place of ["configurations/canary.txt?ns=public", "configurations?ns=public"]) {
+    await page.goto("about:blank");
+    await open(page, place, "text=2 clients on a gray version.");
+    assert.doesNotMatch(await page.locator("main").innerText(), /up to date/);
+  }
 });

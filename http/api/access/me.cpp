@@ -50,7 +50,8 @@ reply describe_caller(const node_context& node, const std::string& self,
   out.field("admin", !needs_logins || (who && who->is_admin)).key("permissions").begin_array();
   if (who)
     write_permissions(out, view.state(), who->roles);
-  out.end_array().field("self", self).field("version", NACRE_VERSION).field("hasAdmin", has_admin);
+  out.end_array().field("asciiNames", node.options.limits.param_check_enabled);
+  out.field("self", self).field("version", NACRE_VERSION).field("hasAdmin", has_admin);
   write_company_login(out, node, who);
   out.end_object();
   return json_reply(out.take());

@@ -4,7 +4,7 @@ import { useMe } from "../../api/me";
 import { namespaceName, namespaceOptions, useNamespaces } from "../../parts/namespace";
 import { plural, sentence, t } from "../../words/language";
 import { fullName, type SeenConfig } from "./model";
-import { NameFields } from "./name-fields";
+import { nameComplaint, NameFields } from "./name-fields";
 import { mayEverywhere } from "./rights";
 import { cloning } from "./transfer";
 import { TransferDialog } from "./transfer-dialog";
@@ -27,7 +27,9 @@ export function CloneDialog({
   const [copies, rename] = useState(keys);
   const isOwnCopy = target === from && copies.some((x, i) => fullName(x) === fullName(keys[i]!));
   const hasTwins = new Set(copies.map(fullName)).size < copies.length;
-  const isComplete = !!target && !isOwnCopy && !hasTwins && copies.every(x => x.dataId && x.group);
+  const complaint = copies.map(x => nameComplaint(me, x)).find(Boolean);
+  const areNamed = !complaint && copies.every(x => x.dataId && x.group);
+  const isComplete = !!target && !isOwnCopy && !hasTwins && areNamed;
   const transfer = useMemo(
     () => (isComplete ? cloning(target, copies) : undefined),
     [isComplete, target, copies],
@@ -65,6 +67,7 @@ export function CloneDialog({
           <div class="stack scrolls">{names}</div>
         </details>
       )}
+      {complaint && <p class="fails">{complaint}</p>}
       {isOwnCopy && <p class="warns">{t("Select another namespace, or change the name.")}</p>}
       {hasTwins && <p class="warns">{t("Each clone needs a unique name.")}</p>}
     </TransferDialog>

@@ -20,7 +20,7 @@ import {
   type Listening,
   type Version,
 } from "./model";
-import { NameFields, type Name } from "./name-fields";
+import { nameComplaint, NameFields, type Name } from "./name-fields";
 import { mayChange } from "./rights";
 
 /** The draft is kept under this name, because its own one is still being typed. */
@@ -32,13 +32,10 @@ function firstName(place: Place, draftKey: ConfigKey): Name {
   return dataId ? { dataId, group } : (readDraft(draftKey)?.name ?? { dataId: "", group });
 }
 
-const isName = (text: string): boolean => /^[\p{L}\p{N}_.:-]{1,256}$/u.test(text);
-
 /** Why the configuration can't be published with this name, or an empty text. */
 function obstacleOf(me: Me, key: ConfigKey, exists: boolean): string {
-  if (!key.dataId) return t("Enter a data ID to publish.");
-  if (!isName(key.dataId) || !isName(key.group))
-    return t("Names can contain letters, digits and _ - . :");
+  if (!key.dataId || !key.group || nameComplaint(me, key))
+    return t("Enter a valid data ID and group to publish.");
   if (!mayChange(me, key))
     return t("You don't have permission to publish a configuration with this name.");
   return exists ? t("A configuration with this name already exists.") : "";
@@ -57,7 +54,8 @@ export function NewPage({ place }: { place: Place }) {
     if (draft && !isNamed) writeDraft(draftKey, { ...draft, name });
   });
   const settled = useSettled(fullName(name));
-  const isAsked = settled === fullName(name) && isName(name.dataId) && isName(name.group);
+  const complaint = nameComplaint(me, name);
+  const isAsked = settled === fullName(name) && !!name.dataId && !!name.group && !complaint;
   const { answer: known, refusal } = useLive<Version>(
     isAsked ? "v3/console/cs/config" : undefined,
     fieldsOf(key),
@@ -89,6 +87,7 @@ export function NewPage({ place }: { place: Place }) {
         }
       />
       <NameFields value={name} onChange={rename} />
+      {complaint && <p class="fails">{complaint}</p>}
       {exists && (
         <p class="warns">
           {phrase(

@@ -9,10 +9,22 @@ import type { ConfigList, ConfigRow, Counts } from "./model";
 export const Author = ({ user, address }: { user: string | null; address: string | null }) =>
   user ? <>{user}</> : address ? <AddressLink address={address} /> : <>–</>;
 
+/** The clients that don't have the published version. */
+const Others = ({ counts: { late, gray } }: { counts: Counts }) => (
+  <>
+    {!!late && <span class="warns">{sentence("{0} outdated.", plural(late, "client"))} </span>}
+    {!!gray && (
+      <span class="person">{sentence("{0} on a gray version.", plural(gray, "client"))}</span>
+    )}
+  </>
+);
+
 /** How many clients of one configuration have it. */
-export function Delivered({ counts: { clients, late } }: { counts: Counts }) {
+export function Delivered({ counts }: { counts: Counts }) {
+  const { clients, late, gray } = counts;
   if (clients === null || late === null) return null;
   if (clients === 0) return <>{t("No listeners.")}</>;
+  if (gray) return <Others counts={counts} />;
   const [kind, who] =
     late > 0
       ? ["warns", sentence("{0} of {1}", number(clients - late), plural(clients, "client"))]
@@ -43,20 +55,8 @@ export function answerOf(
     ...phrase("{0} in {1}.", plural(list.total, "configuration"), <Namespace id={namespace} />),
   ];
   if (!total?.clients) return answer;
-  if (total.late)
-    answer.push(
-      " ",
-      <span class="warns">{sentence("{0} outdated.", plural(total.late, "client"))}</span>,
-    );
-  else answer.push(" ", <span class="works">{t("All clients are up to date.")}</span>);
-  if (total.gray)
-    answer.push(
-      " ",
-      <span class="person">
-        {sentence("{0} on a gray version.", plural(total.gray, "client"))}
-      </span>,
-    );
-  return answer;
+  if (total.late || total.gray) return [...answer, " ", <Others counts={total} />];
+  return [...answer, " ", <span class="works">{t("All clients are up to date.")}</span>];
 }
 
 /** The state of a row in the list. */
@@ -66,7 +66,7 @@ export function RowState({ counts, row }: { counts: Counts | undefined; row: Con
     <span class="states">
       {late ? (
         <State kind="warns">{sentence("{0} outdated|row", plural(late, "client"))}</State>
-      ) : clients ? (
+      ) : clients && !counts?.gray ? (
         <State kind="works">{t("up to date")}</State>
       ) : (
         clients === 0 && <State kind="idle">{t("no listeners")}</State>

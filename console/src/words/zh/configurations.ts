@@ -102,8 +102,9 @@ export const configurations: Readonly<Record<string, string>> = {
   "{0} will get it as soon as you publish.": "已有 {0}监听该 Data ID，发布后会立即收到。",
   "{0} already exists.": "配置 {0} 已存在。",
   "A configuration with this name already exists.": "该名称的配置已存在。",
-  "Enter a data ID to publish.": "请先填写 Data ID 再发布。",
-  "Names can contain letters, digits and _ - . :": "名称只能包含字母、数字和 _ - . :",
+  "Enter a valid data ID and group to publish.": "请输入有效的 Data ID 和分组后再发布。",
+  "Names can't contain “{0}”. Use A–Z, a–z, digits and _ - . :":
+    "名称不能包含“{0}”。请使用英文字母、数字和 _ - . :",
   "You don't have permission to publish a configuration with this name.":
     "您无权发布该名称的配置。",
   "Publish…": "发布…",
