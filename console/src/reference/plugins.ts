@@ -51,11 +51,11 @@ interface TextField {
   onChange(value: string): void;
 }
 
-/** An input would turn the line breaks of a configuration into spaces. */
+/** An input would turn the line breaks of a configuration or a prompt into spaces. */
 export const multilineContent = ({ React }: Viewer) => ({
   wrapComponents: {
     JsonSchema_string: (original: unknown) => (x: TextField) =>
-      x.description === "content"
+      x.description === "content" || x.description === "template"
         ? React.createElement("textarea", {
             placeholder: x.description,
             value: x.value ?? "",

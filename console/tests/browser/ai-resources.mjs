@@ -68,6 +68,7 @@ test(
     for (const [label, wrong, hint, right] of [
       ["Version", "1.9.0", "This version already exists.", "2.0.0"],
       ["Version", "two", "Enter a version such as 1.0.0.", "2.0.0"],
+      ["Version", "01.9.0", "Enter a version such as 1.0.0.", "2.0.0"],
       ["Variables", "[1]", "Enter a JSON array of objects.", ""],
     ]) {
       const field = dialog.getByLabel(new RegExp(`^${label}`));
@@ -91,6 +92,41 @@ test(
   conflict,
 );
 
+test("prompts: a typed template stays until it is published, and the page then shows it", async page => {
+  const key = { promptKey: "kept", namespaceId: "public" };
+  await ask(promptPath, { ...key, version: "1.0.0", template: "old" }, { method: "POST" });
+  await open(page, "ai/kept?ns=public&kind=prompt&version=1.0.0", "pre >> text=old");
+  const dialog = page.getByRole("dialog");
+  const template = dialog.getByLabel("Template");
+  await button(page, "Publish version…").click();
+  await template.fill("a slip");
+  await button(dialog, "Discard changes").click();
+  await becomes(() => template.inputValue(), "old");
+  await template.fill("long work");
+  await page.keyboard.press("Escape");
+  await page.reload();
+  await button(page, "Publish version…").click();
+  assert.equal(await template.inputValue(), "long work");
+  await keepPicture(page, "prompt-kept");
+  await button(dialog, "Publish").click();
+  await showsText(page, "long work");
+  await button(page, "Publish version…").click();
+  await template.waitFor();
+  assert.equal(await button(dialog, "Discard changes").count(), 0);
+  await ask(promptPath, key, { method: "DELETE" });
+});
+
+test("skills: a tapped file comes into view on a phone", async page => {
+  await page.setViewportSize({ width: 390, height: 700 });
+  await open(page, placeOf("skill", skill), ".files");
+  const last = page.locator(".files a").last();
+  const path = await last.innerText();
+  await last.click();
+  const title = page.getByRole("heading", { name: path });
+  await becomes(async () => Math.abs((await title.boundingBox()).y - 325) < 250, true);
+  await keepPicture(page, "skill-phone");
+});
+
 test("prompts: a long list has pages and a filter", async page => {
   const names = Array.from({ length: 51 }, (_, i) => `many-${100 + i}`);
   const each = (method, fields) =>
@@ -99,7 +135,7 @@ test("prompts: a long list has pages and a filter", async page => {
   await open(page, "ai?ns=public", "text=1–50 of 51");
   await button(page, "Next").click();
   await page.getByText("51–51 of 51").waitFor();
-  await page.getByLabel("Prompts: filter by name").fill("y-12");
+  await page.getByLabel("Prompts: filter by name").fill("Y-12");
   await page.getByText("1–10 of 10").waitFor();
   await link(page, "many-125").waitFor();
   await each("DELETE");

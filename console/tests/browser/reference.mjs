@@ -153,3 +153,13 @@ test(
   },
   { user: "", address: `http://127.0.0.1:${proxy.address().port}/registry/` },
 );
+
+test("reference: a prompt's template keeps its line breaks", async page => {
+  const key = { promptKey: "two-lines", namespaceId: "public" };
+  const template = "one\ntwo";
+  await openReference(page);
+  const call = await tryOut(page, "post", "/nacos/v3/admin/ai/prompt");
+  await execute(call, { promptKey: key.promptKey, version: "1.0.0", template });
+  await becomes(async () => (await ask("v3/client/ai/prompt", key))?.data.template, template);
+  await ask("v3/admin/ai/prompt", key, { method: "DELETE" });
+});

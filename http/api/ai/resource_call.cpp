@@ -186,7 +186,8 @@ reply list_resources(const http_call& c,
   bool is_exact = is_prompt ? !is_partial_search(c) : c.optional("search") == "accurate";
   auto all = ai::all_resources(c.context(), ai_namespace(c), kind.kind);
   std::erase_if(all, [&](auto& x) {
-    bool has_name = is_exact ? name.empty() || x->name == name : x->name.find(name) != name.npos;
+    bool has_name =
+      name.empty() || (is_exact ? x->name == name : find_ignore_case(x->name, name) != name.npos);
     return !has_name || x->biz_tags.find(tag) == tag.npos;
   });
   return resource_page(c, all.size(), [&](auto& out, std::size_t i) { write(out, c, *all[i]); });

@@ -2,7 +2,10 @@
 import { useState } from "preact/hooks";
 import { pathOf, send } from "../../api/node";
 import { changeSeen } from "../../api/unchanged";
+import { readUnsaved, writeUnsaved } from "../../api/unsaved";
 import { readJson } from "../../editor/formats/json";
+import { go, readPlace } from "../../frame/place";
+import { LinkButton } from "../../parts/basics";
 import { Ask, say } from "../../parts/dialog";
 import { CodeField, TextField } from "../../parts/fields";
 import { namespaceName } from "../../parts/namespace";
@@ -15,6 +18,7 @@ import {
   latestLabel,
   moveLabel,
   readResource,
+  toResource,
   type Resource,
   type ResourceName,
 } from "./resources";
@@ -44,7 +48,8 @@ export async function readStart(
   };
 }
 
-const plainVersion = /^\d+\.\d+\.\d+$/;
+/** The node accepts 01.0.0 beside 1.0.0, but people would confuse them. */
+const plainVersion = /^(?!.*\b0\d)\d+\.\d+\.\d+$/;
 
 /** The highest version with the next patch number. */
 function nextVersion(x: Resource | undefined): string {
@@ -86,8 +91,13 @@ export function PromptDialog({ namespace, start: first }: { namespace: string; s
   const [name, setName] = useState("");
   const [description, describe] = useState("");
   const [typedVersion, setVersion] = useTyped(nextVersion(known));
-  const [template, setTemplate] = useTyped(start?.template ?? "");
-  const [variables, setVariables] = useTyped(start?.variables ?? "");
+  const unsavedName = `prompt ${namespace}/${known?.name ?? ""}`;
+  const [typed, setTyped] = useState(readUnsaved(unsavedName) as Partial<Start> | undefined);
+  const keep = (x: typeof typed) => {
+    writeUnsaved(unsavedName, x);
+    setTyped(x);
+  };
+  const { template = "", variables = "" } = { ...start, ...typed };
   const [commitMsg, setMessage] = useState("");
   const version = typedVersion.trim();
   const versionComplaint = !plainVersion.test(version)
@@ -102,6 +112,8 @@ export function PromptDialog({ namespace, start: first }: { namespace: string; s
     const fields = { version, template, variables: variables.trim(), description, commitMsg };
     const seen = { name: of.name, versions: [before] };
     await changeSeen("POST", callOf("prompt", ""), fieldsOf(of, fields), seen);
+    keep(undefined);
+    if (readPlace(location.hash).query.has("version")) go(toResource(of));
     say(
       sentence("Published version {0} of {1}.", version, of.name),
       before ? () => moveLabel(of, latestLabel, version, before) : undefined,
@@ -133,15 +145,26 @@ export function PromptDialog({ namespace, start: first }: { namespace: string; s
         {known && <TextField label={t("Message")} value={commitMsg} onChange={setMessage} />}
       </div>
       {!known && <TextField label={t("Description")} value={description} onChange={describe} />}
-      <CodeField label={t("Template")} value={template} onChange={setTemplate} complaint="" />
+      <CodeField
+        label={t("Template")}
+        value={template}
+        onChange={x => keep({ ...typed, template: x })}
+        complaint=""
+      />
       <CodeField
         label={t("Variables (JSON, optional)")}
         rows={4}
         placeholder='[{"name": "product", "defaultValue": "nacre"}]'
         value={variables}
-        onChange={setVariables}
+        onChange={x => keep({ ...typed, variables: x })}
         complaint={complaint}
       />
+      {typed && (
+        <p class="soft">
+          {t("Unsaved changes are kept while this tab is open.")}{" "}
+          <LinkButton onClick={() => keep(undefined)}>{t("Discard changes")}</LinkButton>
+        </p>
+      )}
       {known?.isEnabled && known.latest && (
         <p class="effect">
           {sentence(

@@ -1,4 +1,5 @@
 /** The content of one version. It comes from strangers, so it is only ever shown as plain text. */
+import { useEffect, useRef } from "preact/hooks";
 import { useLive, useRead } from "../../api/live";
 import { Section } from "../../parts/basics";
 import { Table } from "../../parts/table";
@@ -98,6 +99,9 @@ const decodedSize = (base64: string) =>
   (base64.length / 4) * 3 - (base64.endsWith("==") ? 2 : base64.endsWith("=") ? 1 : 0);
 
 export function Files({ of, version, path }: Props & { path: string | null }) {
+  // On a phone, the file is below the list.
+  const title = useRef<HTMLHeadingElement>(null);
+  useEffect(() => title.current?.scrollIntoView({ block: "center" }), [path]);
   const known = useRead<FilesAnswer>(callOf(of.kind, "/version"), fieldsOf(of, { version }));
   if (!known.answer) return <Waiting of={known} />;
   const files = filesOf(known.answer, resourceKinds[of.kind].mainFile);
@@ -120,7 +124,9 @@ export function Files({ of, version, path }: Props & { path: string | null }) {
         </ul>
       </nav>
       <section class="stack">
-        <h2 class="long-name">{shown.path}</h2>
+        <h2 class="long-name" ref={title}>
+          {shown.path}
+        </h2>
         {shown.isBinary ? (
           <p class="soft">
             {sentence("This binary file has {0}.", bytes(decodedSize(shown.content)))}
