@@ -39,6 +39,8 @@ interface Props<Row> {
   /** The title of the column that orders the rows at first. */
   sortBy?: string;
   order?: NodeOrder;
+  /** The newest rows come first, also if the others have to move. */
+  isLog?: boolean;
 }
 
 type Order<Row> = { column: Column<Row> | undefined; isDown: boolean };
@@ -77,6 +79,7 @@ export function Table<Row>({
   kindOf,
   sortBy,
   order: nodeOrder,
+  isLog,
 }: Props<Row>) {
   const columns = all.filter(x => !!x);
   const [chosen, choose] = useState<{ title: string | undefined; isDown: boolean }>({
@@ -85,7 +88,7 @@ export function Table<Row>({
   });
   const order = { column: columns.find(x => x.title === chosen.title), isDown: chosen.isDown };
   const stable = useStableOrder(rows, keyOf, order);
-  const shown = nodeOrder ? rows : stable;
+  const shown = nodeOrder || isLog ? rows : stable;
   const nameAt = columns[0]?.kind === "mark" ? 1 : 0;
   const isSorted = (x: Column<Row>) =>
     nodeOrder ? x.by === nodeOrder.by : x === order.column && x.by !== undefined;

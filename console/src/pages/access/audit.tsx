@@ -155,6 +155,7 @@ const AuditTable = ({ entries }: { entries: AuditEntry[] }) => (
     label={t("Audit log")}
     keyOf={x => `${x.node} ${x.at} ${x.action} ${x.address} ${JSON.stringify(x.parameters)}`}
     rows={entries}
+    isLog
     columns={[
       { title: t("Time"), cell: x => <When at={x.at} /> },
       {

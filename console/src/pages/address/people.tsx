@@ -111,6 +111,7 @@ export const Requests = ({ of: entries, missing }: { of: Entry[]; missing: strin
       label={t("Requests from this address")}
       columns={columns()}
       rows={entries}
+      isLog
       keyOf={x => `${x.at}${x.action}${namesIn(x)}`}
     />
     <MissingNodes nodes={missing} />
