@@ -26,12 +26,8 @@ type CallersAnswer = Joined<
 
 const isRefused = (x: Caller): boolean => x.login !== "valid" || x.needs.length > 0;
 
-const loginInWords = (x: Caller): string =>
-  x.login === "none"
-    ? t("no login")
-    : x.login === "invalid"
-      ? t("invalid login")
-      : t("unchecked login");
+const loginInWords = ({ login }: Caller): string =>
+  t(login === "none" ? "no login" : login === "invalid" ? "invalid login" : "unchecked login");
 
 const applicationOf = (x: Caller): string =>
   ["", "-", "unknown"].includes(x.app) ? x.version : x.app;

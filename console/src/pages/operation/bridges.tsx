@@ -25,13 +25,8 @@ import { Gaps, GoAhead, Obstacles, type Joined, type Obstacle } from "./obstacle
 
 const path = "nacre/admin/bridges";
 
-interface Difference {
-  namespaceId: string;
-  /** With the group, as in `group@@name`. */
-  service: string;
-  instance: string;
-  what: string;
-}
+/** The service has its group, as in `group@@name`. */
+type Difference = Record<"namespaceId" | "service" | "instance" | "what", string>;
 
 /** A configuration that was changed on both sides, with the md5 of both versions. */
 type Conflict = Record<"namespaceId" | "groupName" | "dataId" | "nacre" | "nacos", string>;
@@ -101,13 +96,8 @@ function Answer({ of: x }: { of: BridgeState }) {
 function Resolve({ bridge, conflict }: { bridge: string; conflict: Conflict }) {
   const keep = async (outdated: string) => {
     const { namespaceId, groupName, dataId } = conflict;
-    await change("POST", `${path}/configurations`, {
-      name: bridge,
-      namespaceId,
-      groupName,
-      dataId,
-      outdated,
-    });
+    const fields = { name: bridge, namespaceId, groupName, dataId, outdated };
+    await change("POST", `${path}/configurations`, fields);
     say(sentence("{0} will be synced", dataId));
   };
   const dialog = (side: "nacre" | "nacos") => {

@@ -53,43 +53,28 @@ function Answer({ status, rows }: { status: Status; rows: MemberRow[] }) {
   if (doubt && (isUnready(status) || status.mode === "standalone"))
     return <span class="fails">{doubt}</span>;
   if (status.mode === "standalone")
-    return (
-      <>
-        {phrase(
-          "{0} and running in standalone mode.",
-          <span class="works">{t("The node is healthy")}</span>,
-        )}
-      </>
+    return phrase(
+      "{0} and running in standalone mode.",
+      <span class="works">{t("The node is healthy")}</span>,
     );
+  const lost = (
+    <span class="fails">
+      {phrase(
+        byCount(down, "{0} of {1} nodes is down", "{0} of {1} nodes are down"),
+        down,
+        rows.length,
+      )}
+    </span>
+  );
   if (status.problems.some(x => x.name === "no-leader"))
-    return (
-      <>
-        {phrase(
-          "{0}, so the cluster has lost quorum. Service discovery still works. Configurations and settings can't be changed.",
-          <span class="fails">
-            {phrase(
-              byCount(down, "{0} of {1} nodes is down", "{0} of {1} nodes are down"),
-              down,
-              rows.length,
-            )}
-          </span>,
-        )}
-      </>
+    return phrase(
+      "{0}, so the cluster has lost quorum. Service discovery still works. Configurations and settings can't be changed.",
+      lost,
     );
   if (down > 0)
-    return (
-      <>
-        {phrase(
-          "{0}. The remaining nodes have taken over. Restore the cluster before you stop another node.",
-          <span class="fails">
-            {phrase(
-              byCount(down, "{0} of {1} nodes is down", "{0} of {1} nodes are down"),
-              down,
-              rows.length,
-            )}
-          </span>,
-        )}
-      </>
+    return phrase(
+      "{0}. The remaining nodes have taken over. Restore the cluster before you stop another node.",
+      lost,
     );
   const up = rows.filter(x => x.state === "UP").length;
   if (up < rows.length)
@@ -101,13 +86,7 @@ function Answer({ status, rows }: { status: Status; rows: MemberRow[] }) {
   if (doubt) return <span class="fails">{doubt}</span>;
   const differ = rows.some(x => (x.differingForMs ?? 0) > 10_000);
   const healthy = <span class="works">{phrase("All {0} nodes are healthy", rows.length)}</span>;
-  return (
-    <>
-      {differ
-        ? phrase("{0}, but their data is out of sync.", healthy)
-        : phrase("{0} and in sync.", healthy)}
-    </>
-  );
+  return phrase(differ ? "{0}, but their data is out of sync." : "{0} and in sync.", healthy);
 }
 
 const stateOf = (x: Member) => {
