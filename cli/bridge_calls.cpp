@@ -30,11 +30,9 @@ bridge_reports::bridge_reports(call& c, const std::string& name)
         parts.push_back(x);
 }
 
-bool bridge_reports::has_problem() const {
-  return std::ranges::any_of(joined["obstacles"].elements(), [](auto& x) {
-    auto code = x["code"].text();
-    return code == "paused" || code.ends_with("-problem");
-  });
+bool bridge_reports::has(std::string_view code) const {
+  return std::ranges::any_of(joined["obstacles"].elements(),
+                             [&](auto& x) { return x["code"].text() == code; });
 }
 
 std::string verdict_of(call& c, const std::string& name) {

@@ -34,7 +34,11 @@ public:
   std::string json;
 
   /// Whether there is an obstacle that waiting won't remove.
-  bool has_problem() const;
+  bool has_problem() const {
+    return has("paused") || has("services-problem") || has("configs-problem");
+  }
+  /// Whether it has the obstacle with this code.
+  bool has(std::string_view code) const;
 
 private:
   std::shared_ptr<json_answer> document_;

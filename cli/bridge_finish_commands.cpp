@@ -30,10 +30,17 @@ std::pair<bridge_reports, bool> compare_again(call& c) {
   post_to_each_node(c, "/comparison");
   auto has_ended = [&](const bridge_reports& reports, auto asked) {
     const auto& x = reports.joined;
-    bool is_fresh =
-      x["ageMs"].number() && asked - std::chrono::milliseconds(integer(x["ageMs"])) >= start;
-    return reports.has_problem()
-           || (is_fresh && integer(x["waiting"]) + integer(x["unconfirmed"]) == 0);
+    auto is_fresh = [&](const json_value& age) {
+      return age.number() && asked - std::chrono::milliseconds(integer(age)) >= start;
+    };
+    bool has_instances = std::ranges::any_of(reports.parts, [&](auto& part) {
+      return is_fresh(part["services"]["comparison"]["ageMs"]) && integer(x["unconfirmed"]) == 0;
+    });
+    // A problem of configurations can be waived, and must not hide a difference of instances.
+    return reports.has("paused") || reports.has("services-problem")
+           || (has_instances
+               && (reports.has("configs-problem")
+                   || (is_fresh(x["ageMs"]) && integer(x["waiting"]) == 0)));
   };
   return await_state(c, bridge_name(c), "comparing both sides", timeout, has_ended);
 }

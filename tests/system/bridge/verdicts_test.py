@@ -72,10 +72,10 @@ def lose_one_and_hide_another(move):
     check("nacre bridge accept" in status and "unreadable can't be exchanged" in status, status)
 
 
-def take_a_copy_offline(move):
+def change_the_weight_of_a_copy(move):
     move.nacos.register("shop", "10.1.0.1", ephemeral="false")
     wait_for(lambda: shown(move.node), "nacre has the copy")
-    status, output = move.node.attempt("offline", "shop", "10.1.0.1:8080", "--server", move.node.port)
+    status, output = move.node.attempt("weight", "shop", "10.1.0.1:8080", "5", "--server", move.node.port)
     check_equal(status, 0, output)
     move.compare()
 
@@ -94,7 +94,7 @@ def cause_three(move):
     publish_a_chinese_name(move)
 
 
-# The cause, its obstacles, and whether the move can be finished in spite of them.
+# The cause, its obstacles, whether waiving them is enough to finish, and how the nodes start.
 ROWS = [
     (pause, ["paused", "not-compared"], True, {}),
     (kill_a_node, ["node-missing"], True, {"count": 3}),
@@ -104,7 +104,7 @@ ROWS = [
     (change_both_sides, ["conflicts"], True, {}),
     (publish_a_chinese_name, ["configs-refused"], True, {"count": 3, "in_nacos": LENIENT}),
     (lose_one_and_hide_another, ["configs-problem"], True, {}),
-    (take_a_copy_offline, ["differences"], True, {}),
+    (change_the_weight_of_a_copy, ["differences"], True, {}),
     (connect_a_client, ["clients"], True, {}),
     (hide_the_clients, ["clients-unknown"], True, {}),
     (cause_three, ["clients", "conflicts", "configs-refused"], True, {"in_nacos": LENIENT}),
@@ -124,7 +124,7 @@ def case_of(cause, codes, can_finish, how):
         move = started(run, **how)
         cause(move)
         move.check_all_refuse(*codes)
-        output = move.command("finish", "--waive", ",".join(codes), status=0 if can_finish else UNHEALTHY)
+        output = move.command("finish", "--waive", ",".join(codes), status=0 if can_finish else 1)
         check(all(f"warning: {x}: " in output for x in codes), output)
         check_equal(("Nacos can be stopped" in output, move.verdict()["finished"]), (can_finish,) * 2, output)
 
@@ -152,6 +152,14 @@ def test_a_waiver_covers_only_its_own_obstacle(run):
     output = move.command("finish", "--waive", "conflicts,no-such-code", status=UNHEALTHY)
     check("warning: conflicts: " in output and "--waive clients," in output, output)
     check("warning: clients: " in move.command("finish", "--yes"), "--yes names no obstacle")
+
+
+def test_a_waived_problem_of_configurations_hides_no_new_difference(run):
+    move = started(run)
+    lose_one_and_hide_another(move)
+    change_the_weight_of_a_copy(move)
+    output = move.command("finish", "--waive", "configs-problem", status=UNHEALTHY)
+    check("--waive differences," in output, output)
 
 
 def test_a_copy_on_its_way_is_no_difference(run):
