@@ -14,7 +14,6 @@ from tests.system.bridge.site import READY, UNHEALTHY
 from tests.system.bridge.verdicts import BRIDGES, Move
 from tests.system.cluster.growth import grow_without_the_third
 
-WARNING = "warning: removals of configurations in Nacos still follow"
 NEED_A_VERDICT = (["bridge", "status"], ["bridge", "finish"], ["bridge", "finish", "--yes"],
                   ["bridge", "remove", "--yes"], ["users", "callers"], ["configs", "missing"],
                   ["connections", "--apps"])
@@ -98,15 +97,8 @@ def test_old_commands_work_with_new_nodes(run):
     check("can be stopped" in old("drain", "--wait"), "the drain")
 
 
-def check_finish(run, node, is_recorded):
-    output = command(run, run.nacre, node, "bridge", "finish", "--yes")  # a member is missing
-    check_equal(WARNING in output, not is_recorded, f"whether there is a warning in:\n{output}")
-    check("Nacos can be stopped" in output, output)
-    states = [x["finished"] for x in node.get(BRIDGES)["bridges"]]
-    check_equal(states, [is_recorded], "whether the node has recorded the end")
-
-
-def test_finish_warns_if_an_old_member_cannot_record_the_end(run):
+def test_an_old_member_records_the_end_beside_a_new_node(run):
+    """Without one, it can't while it has never reached a listed member."""
     nacos, first = run.node("nacos"), run.node("first")
     first.binary = str(run.options.previous)
     nacos.start()
@@ -114,11 +106,19 @@ def test_finish_warns_if_an_old_member_cannot_record_the_end(run):
     nacos.publish("a", "text")
     command(run, first.binary, first, "bridge", "add", f"http://{nacos.address}")
     wait_for(lambda: first.request("GET", CONFIGS, dataId="a", group="G") == (200, "text"), "nacre has the copy")
-    _, second = grow_without_the_third(run, first)
-    upgrade(run, first)
-    check_finish(run, first, is_recorded=False)
-    upgrade(run, second)  # the remedy of the warning
-    check_finish(run, first, is_recorded=True)
+    nodes = grow_without_the_third(run, first)
+
+    def leaders():
+        return [x for x in nodes if (x.get(BRIDGES)["bridges"][0]["services"] or {}).get("comparison")]
+
+    # The node that compares both sides also takes over.
+    [leader] = wait_for(lambda: len(x := leaders()) == 1 and x, "one node compares both sides")
+    [other] = [x for x in nodes if x is not leader]
+    upgrade(run, other)
+    output = command(run, run.nacre, other, "bridge", "finish", "--waive", "node-missing")
+    check("Nacos can be stopped" in output and "still follow" not in output, output)
+    check_equal(leaders(), [leader], "the node that has taken over")
+    wait_for(lambda: all(x.get(BRIDGES)["bridges"][0]["finished"] for x in nodes), "both have recorded the end")
 
 
 def add_options(parser):
