@@ -131,6 +131,7 @@ add_program(recorded_ai_cluster ${play} OPTIONS --nodes 3 ${ai})
 
 add_program(console system.console.console_test console QUICK)
 set_tests_properties(console PROPERTIES COST 100) # starts it with the other long tests
+add_program(console_live system.console.live_test console TIMEOUT 1200)
 add_program(console_full system.console.console_test console ALONE TIMEOUT 2400 OPTIONS --full)
 if(NACRE_CONSOLE_COPY)
   add_test(NAME console_unit COMMAND ${NPM} test WORKING_DIRECTORY ${NACRE_CONSOLE_COPY})

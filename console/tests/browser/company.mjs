@@ -125,6 +125,9 @@ test("company: pages show a name with its account", async page => {
   await frank.context.close();
 });
 
+test("company: the users page says which administrators it can't count", page =>
+  open(page, "users", "text=Administrators with a company login are not counted."));
+
 test("company: an entry is created by the copied name, and its removal ends the logins", async page => {
   const name = await nameOf("erin");
   const erin = await arrive({ user: "erin" });
