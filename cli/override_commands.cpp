@@ -123,12 +123,12 @@ bool refuse_to_take_over(call& c, const json_value& preview) {
 /// Looks at the effect first, and asks if no instance or no end would be left.
 /// @param json set to the node's latest answer, also if this fails later
 void apply_change(call& c, const std::string& method, const fields& parameters, std::string& json) {
-  bool adds_entry = std::ranges::count(parameters, fields::value_type("enabled", "false")) > 0
-                    && !c.has("--release");
-  if (!c.has("--yes") || c.has("--wait") || adds_entry)
+  bool sets_terms = method == "PUT" && !c.has("--release")
+                    && std::ranges::count(parameters, fields::value_type("enabled", "true")) == 0;
+  if (!c.has("--yes") || c.has("--wait") || sets_terms)
     json = preview_of(c, method, parameters);
   json_answer expected(json);
-  if (adds_entry)
+  if (sets_terms)
     refuse_to_take_over(c, expected.root());
   if (!c.has("--yes")) {
     confirm_emptied_services(expected.root());
@@ -228,6 +228,8 @@ void clear_overrides(call& c) {
 void list_overrides(call& c) {
   if (c.has("--clear"))
     return clear_overrides(c);
+  if (c.has("--reason"))
+    throw failure("--reason needs --clear", exit_status::wrong_usage);
   auto parameters = c.has("SERVICE") ? c.admin_service() : fields();
   parameters.emplace_back("limit", "10000");
   auto json = c.node().get(overrides_path, parameters);

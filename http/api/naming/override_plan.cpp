@@ -70,6 +70,13 @@ bool is_needless(const override_part& x, const instance& published) {
          || (x.what == kind::metadata && x.metadata.empty());
 }
 
+/// Callers who give no reason share one entry.
+bool shortens_maintenance(const override_part& x, const override_part& old) {
+  return x.what == kind::offline && x.set_by != old.set_by
+         && x.how != override_part::mode::releasing && x.until_ms != 0
+         && (old.until_ms == 0 || old.until_ms > x.until_ms);
+}
+
 std::vector<undo_step> way_back(const std::string& id, const part_list& before,
                                 const part_list& after) {
   std::vector<undo_step> steps;
@@ -131,8 +138,14 @@ void override_planner::change(const std::string& id, const instance* published,
         || (published ? is_needless(part, *published)
                       : what != kind::weight && is_needless(part, instance())))
       return;
-    if (const auto* old = counterpart(before, part); old && part.until_ms == 0)
+    const auto* old = counterpart(before, part);
+    if (old && part.until_ms == 0)
       plan_.removed_end_ms = std::max(plan_.removed_end_ms, old->until_ms);
+    if (old && origin_.has_parts && !origin_.names_versions && !wish.part
+        && shortens_maintenance(part, *old))
+      plan_.refusal = {ec::version_conflict,
+                       old->set_by + " has taken " + id
+                         + " offline for longer, with the same reason. Give another reason"};
     x.parts.push_back(part);
   };
   if (wish.part)

@@ -41,6 +41,8 @@ struct override_origin {
   bool has_parts = true;
   /// The caller is written for 0.2.0, where the end of a change replaces that of all others.
   bool expects_one_end = false;
+  /// The caller has seen what the change replaces.
+  bool names_versions = false;
 };
 
 /// What takes the change of one part back.

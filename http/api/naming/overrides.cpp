@@ -72,7 +72,7 @@ struct override_task {
 
   override_origin origin() const {
     return {by, to_ms(node->clock.agreed()), members_understand(node_level, node->cluster),
-            expects_one_end};
+            expects_one_end, !if_version.empty()};
   }
 
   bool covers(const service_key& x) const {
@@ -361,7 +361,12 @@ std::optional<reply> undo_overrides(http_call& c) {
       for (auto& [wish, seen] : wishes)
         if (auto versions = planner.add(wish); !seen.empty() && !versions.allows(seen))
           return complete(x.answer, {ec::version_conflict, version_conflict_text});
-      changed += plans.emplace_back(std::move(planner).finish()).instances.size();
+      auto& plan = plans.emplace_back(std::move(planner).finish());
+      changed += plan.instances.size();
+      // The other instances may have gone since the change.
+      if (plan.available_before > 0 && plan.available_after == 0 && !wishes.front().second.empty())
+        plan.refusal = {ec::illegal_value, "nothing was undone, because " + service->grouped_name()
+                                             + " would have no available instance"};
     }
     json_writer out;
     out.begin_object().field("changed", changed).end_object();
