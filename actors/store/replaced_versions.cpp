@@ -61,6 +61,13 @@ public:
         found.add(version_of(change.metadata_id, part), change.part.replaces(part));
   }
 
+  void add(const replicated::put_overrides& x) {
+    const auto* known = state_.find(x.service);
+    for (const auto& [id, content, how] : x.changes)
+      for (auto& part : parts_of(known ? override_in(known->overrides, id) : nullptr))
+        found.add(version_of(id, part));
+  }
+
   void add(const replicated::put_namespace& x) { add_namespace(x.record.id); }
   void add(const replicated::remove_namespace& x) {
     add_namespace(x.id);

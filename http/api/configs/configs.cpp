@@ -278,6 +278,8 @@ std::optional<reply> remove_gray(http_call& c) {
 }
 
 std::optional<reply> remove_by_ids(http_call& c) {
+  if (!c.if_version().empty())
+    refuse_value(c, "ifVersion is for one configuration, and not for a list of ids");
   std::vector<configs::change> changes;
   for (auto& entry : entries_of_namespace(c, required_text(c, "ids"), access_action::write))
     changes.push_back(removal_of_caller(c, entry->key, {}));
