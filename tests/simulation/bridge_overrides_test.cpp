@@ -209,6 +209,19 @@ TEST_CASE("an instance that is offline only in nacre is a difference") {
   CHECK(site.reports("offline only in nacre"));
 }
 
+TEST_CASE("a difference counts only after it has lasted, however often the sides are compared") {
+  moving_shop site;
+  site.set_offline("disk full", "ann");
+  for (int i = 0; i < 4; ++i) {
+    for (auto& x : site.nodes)
+      caf::anon_send(x.context->bridges.services.get(), compare_now{"old"});
+    site.run(2s);
+    CHECK(site.reports(R"("found":0,"unconfirmed":1)"));
+  }
+  site.run(15s);
+  CHECK(site.reports(R"("found":1,"unconfirmed":0)"));
+}
+
 TEST_CASE("an instance that Nacos lists together with its copy is no difference") {
   moving_shop site;
   site.deploy(2, "shop", site.ip, 1);

@@ -28,6 +28,21 @@ TEST_CASE("the regular comparison repairs what Nacos has forgotten") {
   CHECK(site.nacos->all_show("pay", "10.3.0.1"));
 }
 
+TEST_CASE("a publication waits until its connection to Nacos is open") {
+  linked_site site;
+  auto waits = [&] {
+    return site.service_status().find(R"("waitingPublications":1)") != std::string::npos;
+  };
+  site.nacos->cut(true);
+  auto app = site.deploy(2, "pay", "10.3.0.1", 1);
+  site.run(2s);
+  CHECK(waits());
+  site.nacos->cut(false);
+  site.run(40s);
+  CHECK(site.nacos->all_show("pay", "10.3.0.1"));
+  CHECK_FALSE(waits());
+}
+
 TEST_CASE("new configurations are found within half a minute, however slow a list was") {
   linked_site site;
   auto usual_ms = std::exchange(site.nacos->page_delay_ms, 5'000);

@@ -488,6 +488,7 @@ TEST_CASE("a drain says why the other nodes can't write, and force overrides tha
   auto progress = progress_of_drain(node);
   CHECK(progress.awaited == std::vector{progress.blocked_by});
   CHECK(progress.blocked_by.ends_with(why));
+  CHECK(progress.obstacles.at(0).code == "majority");
   REQUIRE(start_draining(node, true).empty());
   CHECK(progress_of_drain(node).awaited.empty());
 }

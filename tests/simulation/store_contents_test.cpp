@@ -67,9 +67,9 @@ struct stocked_cluster : content_cluster {
   }
 
   bool drain_waits_for(std::size_t drained, std::size_t other) const {
-    auto all = progress_of_drain(*nodes[drained].context).awaited;
-    return std::any_of(all.begin(), all.end(),
-                       [&](auto& x) { return x.starts_with(nodes[other].address); });
+    return std::ranges::any_of(progress_of_drain(*nodes[drained].context).obstacles, [&](auto& x) {
+      return x.code == "data" && x.text.starts_with(nodes[other].address);
+    });
   }
 };
 

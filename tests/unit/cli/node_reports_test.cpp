@@ -96,7 +96,7 @@ TEST_CASE("the search in an audit log continues until it has reached the limit o
 }
 
 TEST_CASE("lists of all nodes name a missing node in every output format") {
-  constexpr auto silent = R"({"nodes":[{"node":"c:1","error":"not connected"}]})";
+  constexpr auto silent = R"({"nodes":[{"node":"c:1","error":"not connected"}],"joined":{}})";
   mock_node node(fixed_answers{{audit_path, silent},
                                {"/nacre/admin/connections/groups", silent},
                                {"/nacre/admin/configs", silent},
@@ -121,21 +121,14 @@ TEST_CASE("lists of all nodes name a missing node in every output format") {
     }
 }
 
-TEST_CASE("a missing node is a problem of a bridge until the move is finished") {
-  for (std::string finished : {"false", "true"}) {
-    auto bridges = R"({"nodes":[{"node":"c:1","error":"not connected"},{"node":"a:1","status":200,
-      "answer":{"bridges":[{"name":"nacos","services":{"comparison":{"ageMs":0}},
-      "configurations":{"ageMs":0},"finished":)"
-                   + finished + "}]}}]}";
-    mock_node node(fixed_answers{{"/nacre/admin/bridges", bridges},
-                                 {"/nacre/admin/bridges/clients", R"({"clients":[]})"}});
-    auto done = run_command(node, {"bridge", "status"});
-    CHECK(has(done.output, "Nacos can be stopped") == (finished == "true"));
-    CHECK(has(done.output, "problem: c:1 doesn't answer") == (finished == "false"));
-    if (isatty(STDIN_FILENO) == 0) // otherwise it asks
-      CHECK_THROWS_AS(run_command(node, {"bridge", "remove"}), failure);
-    CHECK(has(run_command(node, {"bridge", "remove", "--yes"}).output, "removed the bridge"));
-  }
+TEST_CASE("a bridge is only removed after a question while a node is missing") {
+  mock_node node(fixed_answers{
+    {"/nacre/admin/bridges", R"({"done":true})"},
+    {"/nacre/admin/bridges/verdict", R"({"onlyInNacos":0,"missingNodes":[{"node":"c:1"}]})"}});
+  if (isatty(STDIN_FILENO) == 0) // otherwise it asks
+    CHECK_THROWS_WITH_AS(run_command(node, {"bridge", "remove"}),
+                         doctest::Contains("c:1 doesn't answer"), failure);
+  CHECK(has(run_command(node, {"bridge", "remove", "--yes"}).output, "removed the bridge"));
 }
 
 TEST_CASE("a list that lacks rows has a warning") {
@@ -155,46 +148,34 @@ TEST_CASE("the audit command refuses a limit that nodes don't accept") {
   CHECK(node.requests().empty());
 }
 
-TEST_CASE("clients are added up over all nodes by application and version") {
+TEST_CASE("the list of applications shows the sums of the node, with the first addresses") {
   mock_node node(fixed_answers{
     {"/nacre/admin/connections/groups",
-     R"({"nodes":[{"node":"a:1","status":200,"answer":{"clients":4,"groups":[)"
-     R"({"app":"shop","version":"v2","clients":3,"silent":1,"ips":["10.0.0.1","10.0.0.2"]},)"
-     R"({"app":"cart","version":"v2","clients":4,"silent":0,"ips":["10.0.0.9"]}]}},)"
-     R"({"node":"b:1","status":200,"answer":{"clients":2,"groups":[)"
-     R"({"app":"shop","version":"v2","clients":2,"silent":0,"ips":["10.0.0.3","10.0.0.4"]}]}}]})"}});
+     R"({"nodes":[],"joined":{"groups":[)"
+     R"({"app":"shop","version":"v2","clients":5,"silent":1,"withoutTls":3,"ips":["a","b","c","d"]},)"
+     R"({"app":"cart","version":"v2","clients":4,"silent":0,"withoutTls":0,"ips":["e"]}]}})"}});
   auto lines = lines_of(run_command(node, {"connections", "--apps"}).output);
   REQUIRE(lines.size() == 3);
-  CHECK(lines[1] == "shop v2 5 1 10.0.0.1, 10.0.0.2, 10.0.0.3, … 0");
-  CHECK(lines[2] == "cart v2 4 0 10.0.0.9 0");
+  CHECK(lines[1] == "shop v2 5 1 a, b, c, … 3");
+  CHECK(lines[2] == "cart v2 4 0 e 0");
 }
 
-TEST_CASE("clients without TLS are counted over all nodes") {
-  mock_node node(fixed_answers{
-    {"/nacre/admin/connections/groups",
-     R"({"nodes":[{"node":"a:1","status":200,"answer":{"groups":[)"
-     R"({"app":"shop","version":"v2","clients":3,"withoutTls":1,"silent":0,"ips":["a"]},)"
-     R"({"app":"cart","version":"v2","clients":1,"withoutTls":0,"silent":0,"ips":["a"]}]}},)"
-     R"({"node":"b:1","status":200,"answer":{"groups":[)"
-     R"({"app":"shop","version":"v2","clients":2,"withoutTls":2,"silent":0,"ips":["a"]}]}}]})"},
-    {"/nacre/admin/connections",
-     R"({"connections":[{"id":"1","tls":true},{"id":"2","tls":false}],"found":2})"}});
-  auto lines = lines_of(run_command(node, {"connections", "--apps"}).output);
-  REQUIRE(lines.size() == 3);
-  CHECK(lines[1] == "shop v2 5 0 a 3");
-  CHECK(lines[2] == "cart v2 1 0 a 0");
-  lines = lines_of(run_command(node, {"connections"}).output);
+TEST_CASE("the list of connections shows which ones use TLS") {
+  mock_node node(
+    fixed_answers{{"/nacre/admin/connections",
+                   R"({"connections":[{"id":"1","tls":true},{"id":"2","tls":false}],"found":2})"}});
+  auto lines = lines_of(run_command(node, {"connections"}).output);
   REQUIRE(lines.size() == 3);
   CHECK(lines[1].ends_with(" yes"));
   CHECK(lines[2].ends_with(" no"));
 }
 
 TEST_CASE("the list of applications warns if a node has more than it reports") {
-  mock_node node(fixed_answers{
-    {"/nacre/admin/connections/groups",
-     R"({"nodes":[{"node":"a:1","status":200,"answer":{"found":2,"groups":[{"app":"shop"}]}}]})"}});
+  mock_node node(
+    fixed_answers{{"/nacre/admin/connections/groups",
+                   R"({"nodes":[],"joined":{"unlisted":2,"groups":[{"app":"shop"}]}})"}});
   CHECK(run_command(node, {"connections", "--apps"}).errors
-        == "warning: only 1 of 2 rows are listed\n");
+        == "warning: the list lacks 2 small groups\n");
 }
 
 TEST_CASE("commands say that a node is too old for them") {

@@ -128,6 +128,8 @@ TEST_CASE("clients leave a drained node even if its clock was set back") {
   CHECK(start_draining(node, false) == "");
   auto awaited = progress_of_drain(node).awaited;
   CHECK(std::count(awaited.begin(), awaited.end(), "10 clients to move to other nodes") == 1);
+  CHECK(std::ranges::any_of(progress_of_drain(node).obstacles,
+                            [](auto& one) { return one.code == "clients" && one.count == 10; }));
   x.live(10s);
   CHECK(x.count(0) == 0);
 }
