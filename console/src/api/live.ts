@@ -19,6 +19,7 @@ let running: AbortController | undefined;
 let isHeld = false;
 /** A paused page has to read everything once more. */
 let wantsAll = false;
+let refreshes = 0;
 
 /** The node accepts no more in one request. */
 const partsMax = 16;
@@ -142,8 +143,6 @@ async function follow(paths: string[], isAll: boolean, stop: AbortSignal): Promi
   }
 }
 
-let refreshes = 0;
-
 /** Follows a slow part. While the page is paused, only `refresh` reads it again. */
 async function poll(path: string, part: Part): Promise<void> {
   for (let seen = -1; part.watchers.size > 0; await wait(slowPauseSeconds)) {
@@ -211,10 +210,8 @@ export function setPaused(paused: boolean): void {
 function watch(path: string, f: () => void): () => void {
   const part = parts.get(path) ?? { watchers: new Set() };
   part.watchers.add(f);
-  if (!parts.has(path)) {
-    if (isSlow(path)) void poll(path, part);
-    else restart();
-  }
+  if (!parts.has(path) && isSlow(path)) void poll(path, part);
+  else if (!parts.has(path)) restart();
   parts.set(path, part);
   return () => {
     part.watchers.delete(f);

@@ -72,14 +72,6 @@ export const hasPermissionIn = (me: Me, namespace: string, kind?: Kind, action =
     return x.action.includes(action) && !isOtherKind && covers(`${where}:`, `${namespace}:`);
   });
 
-export const MeContext = createContext<Me>({
-  authentication: false,
-  user: null,
-  admin: true,
-  permissions: [],
-  self: "",
-  version: "",
-  hasAdmin: true,
-});
+export const MeContext = createContext<Me | undefined>(undefined);
 
-export const useMe = (): Me => useContext(MeContext);
+export const useMe = (): Me => useContext(MeContext)!;

@@ -1,14 +1,10 @@
 /** Keeps lists calm while the node's answers change. */
 import { useEffect, useRef, useState } from "preact/hooks";
-import { useLive } from "../../api/live";
-import { pathOf, type Fields, type Refusal } from "../../api/node";
+import { useLive, type Known } from "../../api/live";
+import { pathOf, type Fields } from "../../api/node";
 
-export interface Followed<T> {
-  answer?: T | undefined;
-  /** The question that `answer` belongs to. */
-  question: string;
-  refusal?: Refusal | undefined;
-}
+/** `question` is the one that `answer` belongs to. */
+export type Followed<T> = Known<T> & { question: string };
 
 /** Like `useLive`, but shows the earlier answer until the one to a new question is there. */
 export function useFollowed<T>(path: string, fields: Fields): Followed<T> {
