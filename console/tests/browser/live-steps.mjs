@@ -39,8 +39,9 @@ export async function addUser(username, namespace) {
   await post("v3/auth/user", { username, password: plan.passwords[username] ?? "secret" });
   await post("v3/auth/role", { username, role: username });
   await post("v3/auth/permission", permissionOf(username, namespace));
-  const known = async () => (await ask("nacre/admin/users", {}, { node: 0 })).roles;
-  await becomes(async () => (await known()).find(x => x.name === username)?.permissions.length, 1);
+  const query = { role: username, pageNo: 1, pageSize: 10 };
+  const known = () => ask("v3/auth/permission/list", query, { node: 0 });
+  await becomes(async () => (await known()).data.totalCount, 1);
 }
 
 export const as = async user => ({ headers: { Authorization: `Bearer ${await tokenOf(user)}` } });
