@@ -496,10 +496,9 @@ TEST_CASE("docs/admin-api.md has all problems of the status with their remedies,
 TEST_CASE("the console looks for phrases that the node writes") {
   using namespace nacre::phrases;
   const std::map<std::string, names> written = {
-    {"noLogin", {no_login}},     {"noPermission", {no_permission}},
-    {"casFailed", {cas_failed}}, {"otherMd5", {config_changed, mcp_server_changed}},
-    {"exists", {has_existed}},   {"otherOrigin", {web_pages_from}},
-    {"draft", {own_draft}},      {"forceHint", {std::string(nacre::force_hint)}},
+    {"noLogin", {no_login}},   {"noPermission", {no_permission}},
+    {"exists", {has_existed}}, {"otherOrigin", {web_pages_from}},
+    {"draft", {own_draft}},    {"forceHint", {std::string(nacre::force_hint)}},
   };
   auto console = text_of("console/src/api/node.ts");
   auto patterns = matches(console, R"(\n  (\w+): /(.+)/,)");

@@ -316,7 +316,7 @@ TEST_CASE("a snapshot keeps the format of 0.2.0 until an entry has needed the ne
   s.rules = newest_rules;
   CHECK(s.ask(removal).done.ok());
   auto saved = s.state.save();
-  CHECK(saved.front() == 13);
+  CHECK(saved.front() == 14);
   auto loaded = replicated_state::load(saved);
   CHECK((loaded.used_level() == wire_level::release_0_3));
   CHECK(loaded.save() == saved);
@@ -333,6 +333,8 @@ TEST_CASE("an unchanged formal content ends the rollout only with rules 3") {
       x.key = key;
       x.content = std::move(content);
       x.gray = gray;
+      if (gray.empty() && rules == 3)
+        x.details[rollout_end_detail] = rollout_end::replaced;
       REQUIRE(s.ask(change_config{std::move(x)}).done.ok());
       return s.state.configs().find(key)->gray(rollout_name) != nullptr;
     };
@@ -540,6 +542,8 @@ TEST_CASE("each command can be restored from its bytes, but not from a part of t
     import_config{7, publishing("one")},
     finish_import{
       7, {{"dev", "Dev", "d"}}, {access::create_user{"ann", "hash"}}, {{"dev", "G", "a"}}},
+    change_parts{{"dev", "G", "shop"}, {{"10.0.0.1:80:DEFAULT", {.reason = "disk"}, true}}},
+    change_role{{.first = {access::remove_user{"ann"}}, .role = "ann", .grant = {{"a:*:*", "r"}}}},
   };
   // These commands contain a list of changes.
   const std::array nested = {

@@ -75,17 +75,18 @@ TEST_CASE("callers see the namespaces in which they may read something, with its
   node.ask_as("nacos", http_method::post,
               "/nacos/v1/cs/configs?group=G&dataId=app&content=x&tenant=used");
   const std::string n1 =
-    R"({"namespaceId":"n1","name":"first","description":"desc","services":0,"configurations":0})";
+    R"({"namespaceId":"n1","name":"first","description":"desc","services":0,"configurations":0,)"
+    R"("drafts":0,"version":"7c3cb315a3b6"})";
   CHECK(node.read_as("nacos", path)
         == R"({"namespaces":[{"namespaceId":"public","name":"public","description":"",)"
-           R"("services":0,"configurations":0},)"
+           R"("services":0,"configurations":0,"drafts":0,"version":"none"},)"
              + n1
              + R"(,{"namespaceId":"used","name":"used","description":"","services":3,)"
-               R"("configurations":1}]})");
+               R"("configurations":1,"drafts":0,"version":"none"}]})");
   CHECK(node.read_as("ann", path) == R"({"namespaces":[)" + n1 + "]}");
   CHECK(node.read_as("bob", path)
         == R"({"namespaces":[{"namespaceId":"used","name":"used","description":"","services":2,)"
-           R"("configurations":0}]})");
+           R"("configurations":0,"drafts":0,"version":"none"}]})");
 }
 
 TEST_SUITE_END();

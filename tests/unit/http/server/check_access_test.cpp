@@ -248,7 +248,7 @@ TEST_CASE("without authentication, only users, backups and an administrator's ch
     bool is_change =
       has("/nacre/admin/") && x.needed.what == protection::kind::admin && !is_read(x.method);
     bool needs_user =
-      (has("/auth") || has("/admin/callers") || has("/store/copy") || has("/ops/raft") || is_change)
+      (has("/auth") || has("/admin/callers") || has("/admin/users") || has("/store/copy") || has("/ops/raft") || is_change)
       && x.needed.what != protection::kind::open;
     CHECK(
       node.result("", x.method, x.target).starts_with(needs_user ? "user not found!" : "passed"));

@@ -85,7 +85,7 @@ TEST_CASE("the status also answers while the node starts, and says so") {
   answer x(api.get(own_status));
   CHECK(x.status == 200);
   CHECK_FALSE(x.is_healthy());
-  CHECK(x.problems() == names{"not-ready of 10.1.1.1:8848", "no-leader of 10.1.1.1:8848"});
+  CHECK(x.problems() == names{"not-ready of 10.1.1.1:8848"});
 }
 
 TEST_CASE("the only member is told to save its deleted store, and other nodes to copy theirs") {

@@ -65,6 +65,26 @@ TEST_CASE("an instance that is offline for a while comes back on time") {
   CHECK(history.find(R"("what":"online","why":"override ended")") != history.npos);
 }
 
+TEST_CASE("an instance in maintenance stays offline if it returns within a day") {
+  http_node node;
+  register_persistent(node, "shop", "10.0.0.1");
+  register_persistent(node, "shop", "10.0.0.2");
+  node.done(put, path + "service=shop&instance=10.0.0.1:80&weight=3");
+  node.done(put, path + "service=shop&instance=10.0.0.1:80&enabled=false&reason=disk");
+  auto stay_away = [&](auto time) {
+    node.done(del, "/nacos/v1/ns/instance?serviceName=shop&ip=10.0.0.1&port=80&ephemeral=false");
+    node.advance(time, 10min);
+    register_persistent(node, "shop", "10.0.0.1");
+  };
+  stay_away(23h);
+  CHECK(consumers_get(node, "shop") == "10.0.0.2");
+  CHECK(node.done(http_method::get, path).find(R"("part":"weight")") != std::string::npos);
+  node.advance(1min, 1s);
+  stay_away(25h);
+  CHECK(consumers_get(node, "shop") == "10.0.0.1 10.0.0.2");
+  CHECK(node.done(http_method::get, path) == R"({"overrides":[],"found":0})");
+}
+
 TEST_CASE("the end of an override can be a time") {
   http_node node;
   register_persistent(node, "shop", "10.0.0.1");
@@ -240,7 +260,6 @@ TEST_CASE("the override of an absent instance can be extended and ended") {
       register_persistent(node, "shop", "10.0.0.1");
       node.done(put, instance + "enabled=false&for=4m");
       leave();
-      CHECK(node.ask(put, instance + "enabled=false").status == 404); // it would expire sooner
       node.done(put, instance + "enabled=false&for=2h");
       node.advance(4min, 1s);
       register_persistent(node, "shop", "10.0.0.1");
@@ -255,7 +274,7 @@ TEST_CASE("the override of an absent instance can be extended and ended") {
 TEST_CASE("the absence of an instance only counts after the warm-up") {
   http_node node{options{}};
   register_persistent(node, "shop", "10.0.0.1");
-  node.done(put, path + "service=shop&instance=10.0.0.1:80&enabled=false");
+  node.done(put, path + "service=shop&instance=10.0.0.1:80&weight=2");
   node.deregister("shop", "10.0.0.1", false);
   auto is_kept = [&] {
     return node.context->naming.metadata.overrides(node.key("shop")->view()) != nullptr;
@@ -295,7 +314,7 @@ TEST_CASE("an undo changes nothing if one step is invalid, or outside of its sco
          {"everywhere=true&groupName=pay", with(undo_step("cart"))},
          {"everywhere=true", with(undo_step("cart", R"(,"enabled":true,"weight":-1)"))},
          {"everywhere=true", with("1")},
-         {"everywhere=true", with(undo_step("shop"))},
+         {"everywhere=true", with(undo_step("shop", R"(,"part":"colour")"))},
          {"everywhere=true", undo_step("shop")},
          {"", with(undo_step("shop"))}})
     CHECK_MESSAGE(undo(node, x.first, x.second).status == 400, x.first, x.second);
