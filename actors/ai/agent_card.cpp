@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "actors/ai/field_types.hpp"
 #include "protocol/text/copy_json.hpp"
 #include "protocol/text/letters.hpp"
 #include "protocol/text/text.hpp"
@@ -82,14 +81,6 @@ error check_card(const json_value& card) {
   for (auto name : {"name", "version"})
     if (text_of(card[name]).empty())
       return missing(name);
-  using enum field_type;
-  if (auto wrong = check_types(card, "agentCard",
-                               {{"description", text},
-                                {"iconUrl", text},
-                                {"provider", object},
-                                {"capabilities", object},
-                                {"skills", objects}}))
-    return wrong;
   auto interfaces = card["supportedInterfaces"].elements();
   if (interfaces.empty())
     for (auto name : {"protocolVersion", "preferredTransport", "url"})

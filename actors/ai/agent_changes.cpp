@@ -120,10 +120,14 @@ private:
 };
 
 error plan_agent_release(release_plan& plan, const agent_release& x) {
-  json_document document(x.card, json_numbers::exact);
+  auto typed =
+    with_declared_types(json_document(x.card, json_numbers::exact).root(), card_type, "agentCard");
+  json_document document(typed.text, json_numbers::exact);
   auto card = document.root();
   if (auto incomplete = check_card(card))
     return incomplete;
+  if (typed.wrong)
+    return typed.wrong;
   auto& type = x.registration_type;
   if (!type.empty() && !equals_ignore_case(type, "URL") && !equals_ignore_case(type, "SERVICE"))
     return {400, result_code::parameter_validate_error,

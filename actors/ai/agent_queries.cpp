@@ -36,6 +36,7 @@ std::variant<std::string, error> describe_agent(node_context& node, const agent_
   if (!stored)
     return error{404, result_code::agent_version_not_found,
                  "agent `" + x.agent.name + "` version `" + version + "` not found"};
+  stored = for_sdks(std::move(stored), card_type);
   auto card = stored->root();
   auto type = registration_type_of(card, *agent);
   if (!x.registration_type.empty())
@@ -70,7 +71,7 @@ std::variant<std::string, error> versions_of_agent(node_context& node, const age
 }
 
 std::variant<page, error> list_agents(node_context& node, const page_query& x) {
-  return read_page(node, x, agents_group, name_of_agent, [&](const json_value& list) {
+  return read_page(node, x, agents_group, card_type, name_of_agent, [&](const json_value& list) {
     auto latest = text_of(list["latestPublishedVersion"]);
     auto protocol = text_of(list["protocolVersion"]);
     // Lists of earlier releases of nacre lack both fields.

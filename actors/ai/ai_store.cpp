@@ -36,6 +36,14 @@ stored_object_ptr read_object(node_context& node, const config_entry& entry, pat
   return stored->root().is_object() ? std::move(stored) : nullptr;
 }
 
+stored_object_ptr for_sdks(stored_object_ptr x, std::string_view type) {
+  auto text = x ? with_declared_types(x->root(), type).text : std::string();
+  if (!x || text == *x->text)
+    return x;
+  return std::make_unique<const stored_object>(
+    std::make_shared<const std::string>(std::move(text)));
+}
+
 std::string name_in_content(node_context& node, const config_entry& list, patience how) {
   if (!list.formal)
     return {};
@@ -86,6 +94,7 @@ std::vector<config_entry_ptr> entries_of(const node_context& node, const std::st
 }
 
 std::variant<page, error> read_page(node_context& node, const page_query& x, std::string_view group,
+                                    std::string_view type,
                                     std::string_view (*name_of)(const config_entry&),
                                     const std::function<std::string(const json_value&)>& item_of) {
   std::vector<std::pair<std::string, config_key>> all;
@@ -100,7 +109,7 @@ std::variant<page, error> read_page(node_context& node, const page_query& x, std
   page found{{}, all.size()};
   std::size_t bytes = 0;
   for (auto i = x.offset; i < std::min(all.size(), x.offset + x.limit); ++i) {
-    if (auto stored = read_object(node, all[i].second))
+    if (auto stored = for_sdks(read_object(node, all[i].second), type))
       bytes += found.items.emplace_back(item_of(stored->root())).size();
     if (bytes > repeated_bytes_max)
       return too_large_error("the page", "use a smaller pageSize");

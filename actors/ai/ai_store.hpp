@@ -11,6 +11,7 @@
 
 #include "actors/node_context.hpp"
 #include "protocol/ai/error.hpp"
+#include "protocol/ai/field_types.hpp"
 #include "protocol/ai/text_of.hpp"
 #include "protocol/ai/version_order.hpp"
 #include "protocol/text/json_reader.hpp"
@@ -63,6 +64,9 @@ stored_object_ptr read_object(node_context& node, const config_key& key,
                               patience how = patience::disk);
 stored_object_ptr read_object(node_context& node, const config_entry& entry, patience how);
 
+/// The object as SDKs can read it, whatever has stored it. @param x may be null
+stored_object_ptr for_sdks(stored_object_ptr x, std::string_view type);
+
 /// The name in the content of a list of versions. Lists from Nacos' archives and data folders lack
 /// the details that have it otherwise. Empty if there is no valid one. @throws missing_content
 std::string name_in_content(node_context& node, const config_entry& list,
@@ -94,8 +98,9 @@ struct page_query {
 };
 
 /// @param name_of reads the name from the details of a list of versions
-/// @param item_of returns the JSON for a list of versions
+/// @param item_of returns the JSON for a list of versions, which has the fields of `type`
 std::variant<page, error> read_page(node_context& node, const page_query& x, std::string_view group,
+                                    std::string_view type,
                                     std::string_view (*name_of)(const config_entry&),
                                     const std::function<std::string(const json_value&)>& item_of);
 

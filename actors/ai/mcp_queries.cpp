@@ -150,8 +150,10 @@ std::string write_details(node_context& node, const server_record& of,
   auto read = [&](std::string_view mention, const config_key& key) {
     return server[mention].string() ? read_object(node, key, x.waits) : nullptr;
   };
-  add_part(json, "toolSpec",
-           read("toolsDescriptionRef", tools_key(of.space, of.id, version.version)), x.with_nulls);
+  add_part(
+    json, "toolSpec",
+    for_sdks(read("toolsDescriptionRef", tools_key(of.space, of.id, version.version)), tools_type),
+    x.with_nulls);
   add_part(json, "resourceSpec",
            read("resourceDescriptionRef", resources_key(of.space, of.id, version.version)),
            x.with_nulls);
@@ -171,7 +173,8 @@ stored_version read_version(node_context& node, const server_record& server,
                              [&](auto& one) { return one.version == version; });
   if (record == server.versions.end())
     return {};
-  auto content = read_object(node, server_key(server.space, server.id, version), waits);
+  auto content =
+    for_sdks(read_object(node, server_key(server.space, server.id, version), waits), server_type);
   if (content)
     for (auto& service : services_in(server.space, content->root()))
       answer.services.emplace_back(service, node.naming.directory.find(service->view()));
@@ -290,7 +293,7 @@ std::string latest_mcp_version(node_context& node, const mcp_name& server) {
 }
 
 std::variant<page, error> list_mcp_servers(node_context& node, const page_query& x) {
-  return read_page(node, x, lists_group, name_in_tags, [&](const json_value& list) {
+  return read_page(node, x, lists_group, server_type, name_in_tags, [&](const json_value& list) {
     auto latest = latest_in(list);
     std::string detail;
     for (auto& one : listed_versions(list))

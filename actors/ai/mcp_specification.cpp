@@ -1,6 +1,5 @@
 #include "actors/ai/mcp_specification.hpp"
 
-#include "actors/ai/field_types.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/text/copy_json.hpp"
 #include "protocol/text/text.hpp"
@@ -13,31 +12,18 @@ error missing_field(const std::string& path) {
   return {400, result_code::parameter_missing, "request parameter `" + path + "` is required"};
 }
 
-error check_mcp_types(const json_value& server, const std::string& tools_json) {
-  using enum field_type;
-  if (auto wrong = check_types(server, "serverSpecification",
-                               {{"description", text},
-                                {"protocol", text},
-                                {"frontProtocol", text},
-                                {"remoteServerConfig", object},
-                                {"localServerConfig", object}}))
-    return wrong;
-  json_document tools(tools_json, json_numbers::exact);
-  if (auto wrong =
-        check_types(tools.root(), "toolSpecification", {{"tools", objects}, {"toolsMeta", object}}))
-    return wrong;
-  for (auto& tool : tools.root()["tools"].elements())
-    if (auto wrong = check_types(tool, "toolSpecification.tools[]",
-                                 {{"name", text}, {"description", text}, {"inputSchema", object}}))
-      return wrong;
-  return {};
+typed_json typed_parameter(const std::string& json, std::string_view type, std::string name) {
+  return with_declared_types(json_document(json, json_numbers::exact).root(), type,
+                             std::move(name));
 }
 
 } // namespace
 
 mcp_specification::mcp_specification(const mcp_release& x)
   : release_(x),
-    server_(x.specification, json_numbers::exact),
+    typed_server_(typed_parameter(x.specification, server_type, "serverSpecification")),
+    typed_tools_(typed_parameter(x.tools, tools_type, "toolSpecification")),
+    server_(typed_server_.text, json_numbers::exact),
     endpoint_(x.endpoint, json_numbers::exact) {
   name = text_of(server()["name"]);
   if (name.empty())
@@ -63,8 +49,8 @@ error mcp_specification::check(const node_context& node) const {
   if (trim(name) != name) // parameters lose such blanks, so nobody could name it
     return {400, result_code::parameter_validate_error,
             "`serverSpecification.name` starts or ends with a blank"};
-  if (auto wrong = check_mcp_types(server(), release_.tools))
-    return wrong;
+  if (typed_server_.wrong || typed_tools_.wrong)
+    return typed_server_.wrong ? typed_server_.wrong : typed_tools_.wrong;
   return is_stdio() || text_of(endpoint_type()).empty() ? error() : check_endpoint(node);
 }
 
@@ -167,10 +153,10 @@ std::string mcp_specification::server_json(const server_record& of, const servic
 /// Higress only allows tools that are marked as enabled, which is the default of Nacos'
 /// `McpToolMeta`.
 std::string mcp_specification::tools_json() const {
-  json_document tools(release_.tools, json_numbers::exact);
+  json_document tools(typed_tools_.text, json_numbers::exact);
   auto all = tools.root()["toolsMeta"];
   if (!all.is_object())
-    return release_.tools;
+    return typed_tools_.text;
   json_writer out;
   out.begin_object();
   for (auto& [tool, meta] : all.members())

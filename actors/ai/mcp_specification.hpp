@@ -43,6 +43,7 @@ private:
   std::string remote_json(const service_ref& service, const json_value& kept) const;
 
   const mcp_release& release_;
+  const typed_json typed_server_, typed_tools_;
   const json_document server_;
   const json_document endpoint_;
 };

@@ -5,6 +5,7 @@
 
 #include "config/base64.hpp"
 #include "protocol/access/crypto.hpp"
+#include "protocol/ai/field_types.hpp"
 #include "protocol/ai/text_of.hpp"
 #include "protocol/text/copy_json.hpp"
 #include "protocol/text/text.hpp"
@@ -164,7 +165,7 @@ void write_prompt(json_writer& out, std::string_view key, const json_value& stor
   out.field("promptKey", key).field("version", text_of(stored["version"]));
   out.field("template", stored["template"].string().value_or("")).field("md5", md5);
   if (stored["variables"].is_array())
-    copy_json(out.key("variables"), stored["variables"]);
+    out.key("variables").raw(with_declared_types(stored["variables"], variables_type).text);
   else if (has_nulls)
     out.null_field("variables");
 }

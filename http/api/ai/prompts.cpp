@@ -106,7 +106,10 @@ ai::version_content given_prompt(const http_call& c) {
       || !std::ranges::all_of(json.root().elements(), &json_value::is_object))
     throw ai::error{400, result_code::parameter_validate_error,
                     "'variables' must be a JSON array of objects"};
-  return ai::version_content::of_prompt(text, json_text(json.root()));
+  auto typed = ai::with_declared_types(json.root(), ai::variables_type, "variables");
+  if (typed.wrong)
+    throw typed.wrong;
+  return ai::version_content::of_prompt(text, typed.text);
 }
 
 /// Returns a function that adds the version in the request, and returns its number.
