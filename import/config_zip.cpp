@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <memory>
 #include <stdexcept>
+#include <utility>
 
 #include <sys/stat.h>
 #include <zip.h>
@@ -88,13 +89,26 @@ std::string write_archive(const std::function<void(zip_t*)>& add_entries) {
 
 // --- reading ---
 
+constexpr std::string_view file_mark = "PK\1\2", end_mark = "PK\5\6";
+
+/// The end record of an archive inside a file counts its offsets from the start of that file, so it
+/// points to no directory.
+bool may_have_directory(std::string_view bytes, std::size_t end_at) {
+  constexpr std::string_view zip64_mark = "PK\6\7";
+  constexpr std::size_t offset_at = 16, zip64_bytes = 20;
+  std::size_t offset = 0, shift = 0;
+  for (char c : bytes.substr(std::min(end_at + offset_at, bytes.size()), 4))
+    offset |= std::size_t{static_cast<unsigned char>(c)} << std::exchange(shift, shift + 8);
+  return bytes.substr(std::min(offset, bytes.size())).starts_with(file_mark)
+         || (end_at >= zip64_bytes && bytes.substr(end_at - zip64_bytes).starts_with(zip64_mark));
+}
+
 /// libzip builds the whole directory before it reports any size, once for each end record that it
 /// finds. So this counts all records that could belong to a directory.
 complaint check_directory(std::string_view bytes) {
-  constexpr std::string_view file_mark = "PK\1\2", end_mark = "PK\5\6";
   constexpr std::size_t record_bytes = 46, name_length_at = 28, lengths = 3;
-  constexpr std::size_t tail_bytes = 66 * 1024, ends_max = 8;
-  std::size_t files = 0, text_bytes = 0, ends = 0;
+  constexpr std::size_t tail_bytes = 66 * 1024, directories_max = 8, ends_max = 64;
+  std::size_t files = 0, text_bytes = 0, directories = 0, ends = 0;
   for (auto at = bytes.find(file_mark); at != bytes.npos && bytes.size() - at >= record_bytes;
        at = bytes.find(file_mark, at + 1)) {
     ++files;
@@ -107,9 +121,9 @@ complaint check_directory(std::string_view bytes) {
   if (text_bytes > directory_bytes_max)
     return "the names and attributes of its files have more than "
            + std::to_string(directory_bytes_max) + " bytes";
-  auto tail = bytes.substr(bytes.size() - std::min(bytes.size(), tail_bytes));
-  for (auto at = tail.find(end_mark); at != tail.npos; at = tail.find(end_mark, at + 1))
-    if (++ends > ends_max)
+  for (auto at = bytes.find(end_mark, bytes.size() - std::min(bytes.size(), tail_bytes));
+       at != bytes.npos; at = bytes.find(end_mark, at + 1))
+    if (++ends > ends_max || (may_have_directory(bytes, at) && ++directories > directories_max))
       return "it has too many directories";
   return std::nullopt;
 }
@@ -143,6 +157,14 @@ bool has_gbk_name(zip_t* archive, zip_uint64_t index, const std::string& raw) {
   auto starts_long_sequence = [](char c) { return static_cast<unsigned char>(c) >= 0xE0; };
   return by_its_mark && raw != by_its_mark && system == ZIP_OPSYS_DOS
          && std::ranges::none_of(raw, starts_long_sequence);
+}
+
+/// The content of such an entry is only the path of its target.
+bool is_link(zip_t* archive, zip_uint64_t index) {
+  zip_uint8_t system = ZIP_OPSYS_DOS;
+  zip_uint32_t attributes = 0;
+  zip_file_get_external_attributes(archive, index, 0, &system, &attributes);
+  return system == ZIP_OPSYS_UNIX && S_ISLNK(attributes >> 16U);
 }
 
 /// The path as people and Windows write it, for example `.\G\a`, becomes `G/a`.
@@ -208,14 +230,18 @@ complaint read_zip_files(std::string_view bytes, std::vector<packed_file>& files
     auto* name = zip_get_name(archive.get(), i, ZIP_FL_ENC_RAW);
     std::string raw = name ? name : "";
     // First, because the second byte of a Chinese character can be a backslash.
-    if (options.accepts_gbk_names && has_gbk_name(archive.get(), i, raw))
-      raw = from_gbk(raw).value_or(raw);
-    packed_file x{normal_path(std::move(raw)), {}};
+    bool is_gbk = options.accepts_gbk_names && has_gbk_name(archive.get(), i, raw);
+    packed_file x{
+      normal_path(is_gbk ? from_gbk(raw).value_or(raw) : raw), {}, is_gbk && !is_gb2312(raw)};
     if (is_skipped(x.path))
       continue;
     if (!is_valid_utf8(x.path)) {
       make_valid_utf8(x.path);
       ignored.push_back({std::move(x.path), "its name is not UTF-8"});
+      continue;
+    }
+    if (is_link(archive.get(), i)) {
+      ignored.push_back({std::move(x.path), "it is a symbolic link"});
       continue;
     }
     zip_stat_t about;

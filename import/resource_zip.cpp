@@ -1,11 +1,13 @@
 #include "import/resource_zip.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "import/config_zip.hpp"
 #include "protocol/ai/text_of.hpp"
 #include "protocol/syntax/skill_header.hpp"
 #include "protocol/text/copy_json.hpp"
+#include "protocol/text/letters.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre::ai {
@@ -31,15 +33,14 @@ error unpack(std::string_view bytes, std::size_t bytes_max, std::vector<packed_f
 
 /// Drops the files outside of the folder of the main file, and makes the others relative to it.
 error enter_folder_of(std::string_view main, std::vector<packed_file>& files) {
-  if (std::ranges::count(files, main, &packed_file::path) > 0)
-    return {};
-  std::vector<std::string> folders;
+  std::map<std::ptrdiff_t, std::vector<std::string>> by_depth;
   for (auto& x : files)
-    if (auto slash = x.path.find('/'); slash != x.path.npos && x.path.substr(slash + 1) == main)
-      folders.push_back(x.path.substr(0, slash + 1));
-  if (folders.size() != 1)
+    if (auto folder = x.path.substr(0, x.path.rfind('/') + 1); x.path.substr(folder.size()) == main)
+      by_depth[std::ranges::count(folder, '/')].push_back(folder);
+  if (by_depth.empty() || by_depth.begin()->second.size() != 1)
     return invalid_upload("the archive needs one " + std::string(main)
                           + ", at its top or in one folder");
+  const auto& folders = by_depth.begin()->second;
   std::erase_if(files, [&](auto& x) { return !x.path.starts_with(folders[0]); });
   for (auto& x : files)
     x.path.erase(0, folders[0].size());
@@ -54,7 +55,28 @@ std::string_view text_of_file(const uploaded_resource& x, std::string_view path)
   return text.substr(text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0);
 }
 
+/// Refuses paths that clients would get with another meaning than the author's.
+error check_names(const uploaded_resource& x, std::string_view main_file) {
+  auto is_mentioned = [main = text_of_file(x, main_file)](std::string_view part) {
+    return is_ascii(part) || main.find(part) != main.npos;
+  };
+  std::map<std::string, std::string_view> by_letters;
+  for (const auto& one : x.files) {
+    if (one.has_uncertain_path && !std::ranges::all_of(split(one.path, '/'), is_mentioned))
+      return {400, result_code::unreadable_data,
+              "the encoding of the name " + shortened(one.path, 200)
+                + " is uncertain. Pack the archive with names in UTF-8"};
+    if (auto [other, is_new] = by_letters.emplace(folded_case(one.path), one.path); !is_new)
+      return {400, result_code::unreadable_data,
+              "the paths " + shortened(other->second, 200) + " and " + shortened(one.path, 200)
+                + " differ only in case, so one would replace the other on Windows and macOS"};
+  }
+  return {};
+}
+
 error describe_skill(uploaded_resource& x) {
+  if (auto text = text_of_file(x, "SKILL.md"); !is_valid_utf8(text))
+    return invalid_upload("SKILL.md is not UTF-8. Save it with that encoding");
   auto header = read_skill_header(text_of_file(x, "SKILL.md"));
   if (!header)
     return invalid_upload("SKILL.md must start with a header between two lines ---");
@@ -63,9 +85,9 @@ error describe_skill(uploaded_resource& x) {
             "the header of SKILL.md needs a name and a description"};
   if (!header->has_body)
     return {400, result_code::parameter_missing, "SKILL.md needs a text after its header"};
-  if (!is_skill_name(header->name))
-    return invalid_upload("a skill's name has at most 64 lower-case letters, digits and hyphens, "
-                          "and no hyphen at its ends");
+  if (!is_skill_name(header->name) || header->name.find("--") != std::string::npos)
+    return invalid_upload("a skill's name has at most 64 lower-case letters, digits and single "
+                          "hyphens, and no hyphen at its ends");
   x.name = header->name;
   x.description = header->description;
   json_document meta(text_of_file(x, "_meta.json"));
@@ -97,6 +119,8 @@ std::variant<uploaded_resource, error> read_resource_zip(resource_kind kind, std
   if (auto failed = enter_folder_of(row_of(kind).main_file, x.files))
     return failed;
   if (auto failed = kind == resource_kind::skill ? describe_skill(x) : describe_agent_spec(x))
+    return failed;
+  if (auto failed = check_names(x, row_of(kind).main_file))
     return failed;
   return x;
 }

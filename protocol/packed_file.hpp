@@ -8,6 +8,8 @@ namespace nacre {
 struct packed_file {
   std::string path;
   std::string content;
+  /// The path was read as GBK, but it has rare characters, as names in other code pages do.
+  bool has_uncertain_path = false;
 };
 
 } // namespace nacre
