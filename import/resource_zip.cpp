@@ -90,7 +90,7 @@ error describe_skill(uploaded_resource& x) {
                           "hyphens, and no hyphen at its ends");
   x.name = header->name;
   x.description = header->description;
-  json_document meta(text_of_file(x, "_meta.json"));
+  json_document meta(text_of_file(x, "_meta.json"), json_numbers::exact);
   x.versions = {header->version, header->metadata_version, text_of(meta.root()["version"])};
   return {};
 }

@@ -127,11 +127,25 @@ std::optional<reply> search_skills(http_call& c) {
 
 // --- changing ---
 
+/// `1.2` becomes `1.2.0`, as in Nacos after 3.2.4.
+std::string completed_version(const std::string& x) {
+  for (const auto* rest : {".0", ".0.0"})
+    if (ai::is_plain_version(x + rest))
+      return x + rest;
+  return x;
+}
+
 /// The first of the wanted versions that is valid and unused, or else the next one.
 std::string version_for_upload(const ai::resource& x, const std::vector<std::string>& wanted) {
-  auto found =
-    std::ranges::find_if(wanted, [&](auto& one) { return ai::is_version(one) && !x.find(one); });
-  return found == wanted.end() ? x.next_version() : *found;
+  for (const auto& one : wanted)
+    if (auto version = completed_version(one); ai::is_version(version) && !x.find(version))
+      return version;
+  for (const auto& one : wanted)
+    if (!one.empty() && !ai::is_version(completed_version(one)))
+      throw ai::error{400, result_code::parameter_validate_error,
+                      "the version " + shortened(one, 64)
+                        + " is invalid, expected x.y.z, x.y.z-suffix or vN"};
+  return x.next_version();
 }
 
 ai::uploaded_resource read_upload(const http_call& c) {
