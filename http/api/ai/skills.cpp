@@ -27,6 +27,9 @@ void write_package_summary(json_writer& out, const http_call& c, const ai::resou
 }
 
 std::optional<reply> list_packages(http_call& c) {
+  // All are public, and have no owner.
+  if (equals_ignore_case(c.optional("scope"), "PRIVATE") || !c.optional("owner").empty())
+    return resource_page(c, 0, {});
   return list_resources(c, write_package_summary);
 }
 
@@ -115,13 +118,13 @@ std::optional<reply> search_skills(http_call& c) {
     auto tags = wanted.empty() ? std::vector<std::string>() : x->tags();
     auto has_query = [&](auto& text) { return find_ignore_case(text, query) != query.npos; };
     return !x->is_enabled || !x->latest()
-           || !(query.empty() || has_query(x->name) || has_query(x->description))
+           || !(query.empty() || has_query(x->name) || has_query(x->latest()->description))
            || !std::ranges::all_of(wanted,
                                    [&](auto tag) { return std::ranges::count(tags, tag) > 0; });
   });
   return resource_page(c, all.size(), [&](json_writer& out, std::size_t i) {
     out.field("namespaceId", space).field("name", all[i]->name);
-    out.field("description", all[i]->description).field("updateTime", all[i]->updated_ms);
+    out.field("description", all[i]->latest()->description).field("updateTime", all[i]->updated_ms);
   });
 }
 

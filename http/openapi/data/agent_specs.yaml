@@ -22,7 +22,7 @@ operations:
   - routes:
       GET /v3/admin/ai/agentspecs/list: listAgentSpecsV3
       GET /v3/console/ai/agentspecs/list: listAgentSpecsConsoleV3
-    parameters: [namespaceId, agentSpecName.filter, search.partial, bizTag, aiPage]
+    parameters: [namespaceId, agentSpecName.filter, search.partial, bizTag, scope.listed, owner, aiPage]
     returns: {type: object}
 
   - routes:

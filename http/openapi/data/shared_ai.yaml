@@ -32,6 +32,8 @@ parameters:
   # Only skills and AgentSpecs.
   search.partial: {type: string, default: blur, description: "With `accurate`, the whole name must match."}
   bizTag: {type: string, description: Only those whose tags contain this text.}
+  scope.listed: {type: string, description: "With `PRIVATE`, the page is empty, because all are public."}
+  owner: {type: string, description: "With any value, the page is empty, because nacre has no owners."}
   overwrite.draft:
     type: boolean
     default: false

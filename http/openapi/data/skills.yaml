@@ -42,7 +42,7 @@ operations:
   - routes:
       GET /v3/admin/ai/skills/list: listSkillsV3
       GET /v3/console/ai/skills/list: listSkillsConsoleV3
-    parameters: [namespaceId, skillName.filter, search.partial, bizTag, aiPage]
+    parameters: [namespaceId, skillName.filter, search.partial, bizTag, scope.listed, owner, aiPage]
     returns: {type: object}
 
   - routes:
