@@ -27,7 +27,7 @@ public:
 
   void start() {
     resolve(timer_, host_, [this, self = shared_from_this()](const resolved_host& found) {
-      for (const auto& x : found.addresses)
+      for (const auto& x : with_both_families_first(found.addresses))
         attempts_.push_back({x, tcp::socket(io_)});
       if (!attempts_.empty())
         return try_next();
@@ -42,6 +42,16 @@ private:
     tcp::socket socket;
     error_code failed = {};
   };
+
+  /// A firewall may drop a whole family (RFC 8305 §4).
+  static std::vector<boost::asio::ip::address>
+  with_both_families_first(std::vector<boost::asio::ip::address> all) {
+    auto other =
+      std::ranges::find_if(all, [&](auto& x) { return x.is_v4() != all.front().is_v4(); });
+    if (other != all.end())
+      std::rotate(all.begin() + 1, other, other + 1);
+    return all;
+  }
 
   void try_next() {
     auto& x = attempts_[started_++];
