@@ -952,6 +952,12 @@ std::vector<option_row> access_rows() {
              .help = "Accepts a bridge to a Nacos that needs a login, although this node needs "
                      "none. Anybody can then read and change the data of Nacos."},
             at(x, &access_options::allows_open_bridges)),
+    boolean(
+      {.keys = {"nacos.plugin.auth.nacos.anonymous.ai.enabled",
+                "nacos.core.auth.nacos.anonymous.ai.enabled"},
+       .variables = {"NACOS_AUTH_ALLOW_ANONYMOUS_AI_ENABLED"},
+       .help = "Not supported: downloads of skills still need a login, and the status warns."},
+      at(x, &access_options::expects_anonymous_ai)),
   };
 }
 

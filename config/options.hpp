@@ -332,6 +332,8 @@ struct access_options {
   std::string first_admin_password_file;
   bool filters_discovery = true;
   bool allows_open_bridges = false;
+  /// Only the status reads it.
+  bool expects_anonymous_ai = false;
   ldap_options ldap;
   oidc_options oidc;
 

@@ -91,6 +91,7 @@ public:
     check_administrator();
     check_published_passwords();
     check_open_bridges();
+    check_anonymous_ai();
     check_login_provider();
     check_oidc_entries();
     check_refused_requests();
@@ -340,6 +341,14 @@ private:
                 + std::string(" the password from Nacos' examples, which everybody knows")
                 + (call_.caller && call_.caller->is_admin ? names : ""),
               "change it with nacre password USER, and in the applications that log in with it");
+  }
+
+  void check_anonymous_ai() {
+    if (node_.options.access.expects_anonymous_ai && node_.access.table.is_enabled())
+      warning("anonymous-ai-ignored", self_,
+              "nacos.plugin.auth.nacos.anonymous.ai.enabled is true, but downloads of skills and "
+              "AgentSpecs need a login",
+              "give their callers a user with r for ai/*, and remove the option");
   }
 
   void check_open_bridges() {
