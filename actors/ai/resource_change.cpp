@@ -78,6 +78,10 @@ void resource_change::make_room() {
   x.versions.erase(unused);
 }
 
+void resource_change::set_content(resource_version& x, const version_content& content) {
+  x.md5 = hex_md5(contents_[x.version] = content.json_with(x.version));
+}
+
 void resource_change::add_version(resource_version about, const version_content& content) {
   if (!is_version(about.version))
     throw invalid_change("the version " + shortened(about.version, 64) + " is invalid");
@@ -90,7 +94,7 @@ void resource_change::add_version(resource_version about, const version_content&
   make_room();
   if (about.created_ms == 0)
     about.created_ms = about.updated_ms = now_ms_;
-  contents_[about.version] = content.json_with(about.version);
+  set_content(about, content);
   edit().versions.push_back(std::move(about));
 }
 
@@ -99,7 +103,7 @@ resource_version& resource_change::replace_draft(const version_content& content)
     throw error{404, result_code::resource_not_found, "there is no draft of " + name_.name};
   auto& x = required(edit().draft()->version);
   x.updated_ms = now_ms_;
-  contents_[x.version] = content.json_with(x.version);
+  set_content(x, content);
   return x;
 }
 
@@ -117,6 +121,8 @@ std::string resource_change::submit(const std::string& version, bool becomes_lat
   auto& x = required(version.empty() ? edit().draft()->version : version);
   if (x.state != version_state::draft)
     throw invalid_change("the version " + x.version + " is not a draft");
+  if (auto stored = x.md5.empty() ? plan_.find(name_.key_of(x.version)) : nullptr)
+    x.md5 = stored->formal.md5;
   x.state = version_state::online;
   x.updated_ms = now_ms_;
   publish(x.version, becomes_latest);

@@ -61,6 +61,7 @@ public:
 private:
   resource_version& required(const std::string& version);
   void make_room();
+  void set_content(resource_version& x, const version_content& content);
   void check_limits() const;
   void update_latest_prompt();
 

@@ -11,11 +11,11 @@ found_version with_entry(node_context& node, const resource_name& name, resource
   auto key = name.key_of(about.version);
   auto entry = node.configs.table.find(key);
   // Mirrors and imports store the parts in any order, and clients drop what they have after a 404.
-  if (!entry || !entry->formal)
-    throw error{
-      503, result_code::server_error,
-      "the configuration " + key.text()
-        + " is missing. If no import or mirror is copying it, restore it from the history"};
+  if (!entry || !entry->formal || (!about.md5.empty() && about.md5 != entry->formal.md5))
+    throw error{503, result_code::server_error,
+                "the configuration " + key.text()
+                  + " is missing, or has another content. If no import or mirror is copying it, "
+                    "restore it from the history"};
   return {std::move(of), &about, std::move(entry)};
 }
 

@@ -170,7 +170,7 @@ std::optional<resource> resource_in(const json_value& json) {
     if (state && is_version(version) && !x.find(version))
       x.versions.push_back({version, *state, text_of(one["author"]), text_of(one["commitMsg"]),
                             text_of(one["description"]), integer(one["createTime"]),
-                            integer(one["updateTime"])});
+                            integer(one["updateTime"]), text_of(one["md5"])});
   }
   for (auto& [label, version] : json["labels"].members())
     if (x.labels.size() <= resource_labels_max)
@@ -195,6 +195,7 @@ std::string json_of(const resource& x) {
       .field("description", one.description)
       .field("createTime", one.created_ms)
       .field("updateTime", one.updated_ms)
+      .field("md5", one.md5)
       .end_object();
   return out.end_array().end_object().take();
 }

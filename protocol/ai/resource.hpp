@@ -85,6 +85,9 @@ struct resource_version {
   std::string description = {};
   std::int64_t created_ms = 0;
   std::int64_t updated_ms = 0;
+  /// That of the content. Mirrors and imports copy the parts one by one, and a draft has the key of
+  /// its release. Empty in lists that 0.2.0 has written.
+  std::string md5 = {};
 };
 
 /// Everything but the contents of the versions.
