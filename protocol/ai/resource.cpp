@@ -7,7 +7,6 @@
 #include "protocol/access/crypto.hpp"
 #include "protocol/ai/text_of.hpp"
 #include "protocol/ai/version_order.hpp"
-#include "protocol/configs/config_rules.hpp"
 #include "protocol/text/json_writer.hpp"
 #include "protocol/text/text.hpp"
 
@@ -29,10 +28,13 @@ bool is_version_number(std::string_view x) {
   return !x.empty() && x.size() <= digits_max && x.find_first_not_of("0123456789") == x.npos;
 }
 
+/// Besides ASCII letters and digits. Readers and copies refuse data IDs with others.
+constexpr std::string_view id_characters = "_-.:";
+
 /// Leaves room for a version in a dataId.
 bool is_usable_as_id(std::string_view name) {
   constexpr std::size_t bytes_max = 128;
-  return name.size() <= bytes_max && consists_of(name, "_-.:");
+  return name.size() <= bytes_max && consists_of(name, id_characters);
 }
 
 } // namespace
@@ -56,7 +58,7 @@ config_key resource_name::key_of(std::string_view version) const {
 std::optional<config_key> resource_name::key_of_latest() const {
   constexpr std::size_t data_id_bytes_max = 255;
   config_key key{namespace_id, "nacos-ai-prompt", name + ".json"};
-  bool is_valid = key.data_id.size() <= data_id_bytes_max && !check_config_key(key);
+  bool is_valid = key.data_id.size() <= data_id_bytes_max && consists_of(name, id_characters);
   return kind == resource_kind::prompt && is_valid ? std::optional(key) : std::nullopt;
 }
 
