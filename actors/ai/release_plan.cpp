@@ -121,15 +121,15 @@ stored_object_ptr release_plan::read(const config_key& key) {
   return stored->root().is_object() ? std::move(stored) : nullptr;
 }
 
-void release_plan::publish(config_key key, std::string json, const std::string& name,
-                           std::string tags) {
+configs::publish& release_plan::publish(config_key key, std::string json, const std::string& name,
+                                        std::string tags) {
   configs::publish x;
   x.key = std::move(key);
   x.content = std::move(json);
   x.details = {{"type", "json"}, {"appName", name}, {"config_tags", std::move(tags)}};
   x.user = by.user;
   x.ip = by.ip;
-  change.configs.emplace_back(std::move(x));
+  return std::get<configs::publish>(change.configs.emplace_back(std::move(x)));
 }
 
 void release_plan::remove(config_key key) {

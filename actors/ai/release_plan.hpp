@@ -20,7 +20,8 @@ public:
   config_entry_ptr find(const config_key& key);
 
   /// @param name of the server or the agent
-  void publish(config_key key, std::string json, const std::string& name, std::string tags);
+  configs::publish& publish(config_key key, std::string json, const std::string& name,
+                            std::string tags);
   void remove(config_key key);
 
   node_context& node;

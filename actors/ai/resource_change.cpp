@@ -2,6 +2,7 @@
 
 #include "actors/ai/resource_reads.hpp"
 #include "protocol/access/crypto.hpp"
+#include "protocol/ai/describe_change.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/text/text.hpp"
 #include "protocol/wire/record_version.hpp"
@@ -259,6 +260,10 @@ void resource_change::update_latest_prompt() {
   plan_.publish(*key, out.end_object().take(), name_.id(), "");
 }
 
+std::string resource_change::summary() const {
+  return describe_change(before_.value_or(resource()), next_.value_or(resource()));
+}
+
 /// Readers see the parts in this order, so they never find a version without its content.
 void resource_change::finish() {
   for (auto& [version, json] : contents_)
@@ -269,7 +274,9 @@ void resource_change::finish() {
     check_limits();
     next_->updated_ms = now_ms_;
     next_->is_copy = next_->is_copy && is_from_nacos;
-    plan_.publish(name_.key(), json_of(*next_), name_.id(), "");
+    constexpr std::size_t message_bytes_max = 1'000;
+    plan_.publish(name_.key(), json_of(*next_), name_.id(), "").details[message_detail] =
+      shortened(summary(), message_bytes_max);
   }
   update_latest_prompt();
   if (before_)

@@ -51,6 +51,9 @@ public:
   /// Takes the states, labels and texts of Nacos, unless somebody has changed this resource here.
   void follow(const resource& theirs);
 
+  /// The changes so far, for people.
+  std::string summary() const;
+
   /// Adds all changes to the plan.
   void finish();
 

@@ -5,6 +5,7 @@
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"
+#include "protocol/ai/resource.hpp"
 #include "protocol/model/instance_address.hpp"
 #include "protocol/text/text.hpp"
 
@@ -160,6 +161,9 @@ private:
       .field("gray", x.gray);
     if (auto approver = x.after.detail(approver_detail); !approver.empty())
       out.field("approvedBy", approver);
+    if (auto what = x.after.detail(message_detail);
+        !what.empty() && ai::is_resource_group(x.key.group))
+      out.field("reason", what);
     found_.push_back({x.at_ms, out.end_object().take()});
   }
 
