@@ -152,6 +152,16 @@ void resource_change::set_online(const std::string& version, bool is_online) {
     x.updated_ms = now_ms_;
 }
 
+void resource_change::roll_back(const std::string& version, const std::string& replacement) {
+  if (required(replacement).state != version_state::online || replacement == version)
+    throw invalid_change("the replacement must be another version that is online");
+  if (edit().latest()->version == version)
+    set_label(latest_label, replacement);
+  for (auto& [label, target] : edit().labels)
+    target = target == version ? replacement : target;
+  set_online(version, false);
+}
+
 void resource_change::require_label(const std::string& label, const std::string& seen) const {
   std::string now(nacre::no_version);
   if (before_ && label == latest_label && before_->latest())

@@ -35,6 +35,8 @@ public:
   /// Only accepts a version that is online.
   void publish(const std::string& version, bool becomes_latest);
   void set_online(const std::string& version, bool is_online);
+  /// Takes a version offline, and gives its labels to another one.
+  void roll_back(const std::string& version, const std::string& replacement);
 
   /// Refuses unless the label points to `seen`, which can be `no_version`. Empty: anywhere.
   void require_label(const std::string& label, const std::string& seen) const;

@@ -47,8 +47,12 @@ template <bool IsOnline>
 std::optional<reply> switch_resource(http_call& c) {
   bool is_for_all = equals_ignore_case(c.optional("scope"), kind_of_call(c).word);
   std::string version(is_for_all ? "" : c.optional("version"));
-  return edit_resource(c, [version](ai::resource_change& x) {
-    if (version.empty())
+  std::string replacement(IsOnline ? "" : c.optional("replacement"));
+  return edit_resource(c, [version, replacement, seen = c.if_version()](ai::resource_change& x) {
+    x.require_label(ai::latest_label, seen);
+    if (!replacement.empty())
+      x.roll_back(version, replacement);
+    else if (version.empty())
       x.edit().is_enabled = IsOnline;
     else
       x.set_online(version, IsOnline);

@@ -177,24 +177,28 @@ std::optional<reply> upload_package(http_call& c) {
   if (std::string target(c.optional("targetVersion")); is_about_skills(c))
     upload.versions.push_back(target);
   ai::resource_name name(kind_of_call(c).kind, ai_namespace(c), upload.name);
-  ai::resource_version about{"", ai::version_state::draft, ai_author(c).user,
-                             std::string(c.optional("commitMsg")), upload.description};
+  bool is_release = c.form_bool_or("online", false);
+  ai::resource_version about{"", is_release ? ai::version_state::online : ai::version_state::draft,
+                             ai_author(c).user, std::string(c.optional("commitMsg")),
+                             upload.description};
   auto content = ai::version_content::of_files(std::exchange(upload.files, {}));
   // A small archive can be large while it waits for its commit: here, in the plan and in the log.
   auto memory = reserve_transfer(c, 1, 3 * content.size());
-  auto edit = [about, upload, memory, content = std::move(content),
+  auto edit = [about, upload, memory, is_release, content = std::move(content),
                overwrites = c.form_bool_or("overwrite", false)](ai::resource_change& change) {
     auto& x = change.edit_or_create();
     x.description = upload.description;
     x.biz_tags = upload.biz_tags.empty() ? x.biz_tags : upload.biz_tags;
     auto next = about;
-    if (overwrites && x.draft()) {
+    if (overwrites && x.draft() && !is_release) {
       auto& draft = change.replace_draft(content);
       std::tie(draft.author, draft.message, draft.description) =
         std::tie(next.author, next.message, next.description);
     } else {
       next.version = version_for_upload(x, upload.versions);
       change.add_version(next, content);
+      if (is_release)
+        change.publish(next.version, true);
     }
     return json_string(upload.name);
   };

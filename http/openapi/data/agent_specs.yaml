@@ -40,7 +40,7 @@ operations:
   - routes:
       POST /v3/admin/ai/agentspecs/upload: uploadAgentSpecV3
       POST /v3/console/ai/agentspecs/upload: uploadAgentSpecConsoleV3
-    parameters: [file!, namespaceId, overwrite.draft, targetVersion, commitMsg, ifVersion.unversioned]
+    parameters: [file!, namespaceId, overwrite.draft, online.upload, targetVersion, commitMsg, ifVersion.unversioned]
     returns: {type: string, description: The name in the archive.}
 
   - routes:
@@ -63,7 +63,7 @@ operations:
       POST /v3/console/ai/agentspecs/offline: takeAgentSpecOfflineConsoleV3
       POST /v3/admin/ai/agentspecs/online: putAgentSpecOnlineV3
       POST /v3/console/ai/agentspecs/online: putAgentSpecOnlineConsoleV3
-    parameters: [agentSpec, onlineSwitch, ifVersion.unversioned]
+    parameters: [agentSpec, onlineSwitch]
     returns: ok
 
   - routes:

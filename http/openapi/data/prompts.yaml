@@ -98,7 +98,7 @@ operations:
       POST /v3/console/ai/prompt/offline: takePromptOfflineConsoleV3
       POST /v3/admin/ai/prompt/online: putPromptOnlineV3
       POST /v3/console/ai/prompt/online: putPromptOnlineConsoleV3
-    parameters: [prompt, onlineSwitch, ifVersion.unversioned]
+    parameters: [prompt, onlineSwitch]
     returns: ok
 
   - routes:

@@ -12,7 +12,10 @@ parameters:
   scope.switched:
     type: string
     description: "With the kind (`prompt`, `skill` or `agentspec`), the call sets `enable` and ignores `version`."
-  onlineSwitch: [version.switched, scope.switched]
+  replacement:
+    type: string
+    description: Only for `offline`. An online version that gets all labels of `version`, including `latest`.
+  onlineSwitch: [version.switched, scope.switched, replacement, ifVersion.label]
   updateLatestLabel: {type: boolean, default: true, description: Moves the label `latest` to this version.}
   labels.versions:
     type: string
@@ -38,6 +41,10 @@ parameters:
     type: boolean
     default: false
     description: "Replaces the files of an existing draft, which keeps its version. Otherwise, that gets 409."
+  online.upload:
+    type: boolean
+    default: false
+    description: Puts the version online as the latest in the same step, and leaves a draft unchanged.
   scope.public:
     type: string
     example: PUBLIC

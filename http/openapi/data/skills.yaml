@@ -60,7 +60,7 @@ operations:
   - routes:
       POST /v3/admin/ai/skills/upload: uploadSkillV3
       POST /v3/console/ai/skills/upload: uploadSkillConsoleV3
-    parameters: [file!, namespaceId, overwrite.draft, targetVersion, commitMsg, ifVersion.unversioned]
+    parameters: [file!, namespaceId, overwrite.draft, online.upload, targetVersion, commitMsg, ifVersion.unversioned]
     returns: {type: string, description: The name in the archive.}
 
   - routes:
@@ -83,7 +83,7 @@ operations:
       POST /v3/console/ai/skills/offline: takeSkillOfflineConsoleV3
       POST /v3/admin/ai/skills/online: putSkillOnlineV3
       POST /v3/console/ai/skills/online: putSkillOnlineConsoleV3
-    parameters: [skill, onlineSwitch, ifVersion.unversioned]
+    parameters: [skill, onlineSwitch]
     returns: ok
 
   - routes:
