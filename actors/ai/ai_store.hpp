@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -30,6 +31,8 @@ struct author {
   std::string identity = {};
   /// If set, `check_permission` calls it with each permission that it checks.
   std::function<void(const access_request&)> observe = {};
+  /// For reviews. Nothing without a login.
+  std::optional<access_view::user> person = {};
 };
 
 /// Refuses what the author may not do besides changing the server or agent that the request names.

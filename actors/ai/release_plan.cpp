@@ -15,8 +15,10 @@ namespace {
 constexpr int release_attempts_max = 100;
 
 /// Why a part would be refused.
-error check_part(const node_context& node, const proposal& part, const author& by) {
-  if (auto why = reviews::refusal_of_part(*node.configs.reviews.get(), part, by.text))
+error check_part(const release_plan& plan, const proposal& part) {
+  const auto& node = plan.node;
+  if (auto why = reviews::refusal_of_part(*node.configs.reviews.get(), part, plan.by.text);
+      why && !plan.is_reviewed)
     return {403, result_code::access_denied, std::move(*why)};
   auto* x = std::get_if<configs::publish>(&part);
   if (!x)
@@ -68,7 +70,7 @@ struct release_run : std::enable_shared_from_this<release_run> {
     if (plan.is_repeated)
       return done(refused, plan.id);
     if (!refused)
-      return send(std::move(plan.change), plan.id);
+      return send(plan);
     bool depends_on_state =
       plan.refusals_depend_on_state || refused.status == 404 || refused.status == 409;
     if (!depends_on_state || !node->cluster || std::exchange(is_confirmed, true))
@@ -90,18 +92,22 @@ struct release_run : std::enable_shared_from_this<release_run> {
       return {503, result_code::server_error, "this node doesn't have all versions yet, try again"};
     }
     for (auto& part : plan.change.configs)
-      if (auto refused = check_part(*node, part, by))
+      if (auto refused = check_part(plan, part))
         return refused;
     return {};
   }
 
-  void send(replicated::change_release change, const std::string& id) {
-    auto answer = ticket_for([self = shared_from_this(), id](const outcome& result) {
-      if (result.code == ec::config_conflict && --self->attempts_left > 0)
-        return self->attempt();
-      self->done(error_of_change(result), id);
-    });
-    send_change(*node, {std::move(change), by.text, std::move(answer)});
+  void send(release_plan& plan) {
+    auto answer = ticket_for(
+      [self = shared_from_this(), id = plan.id, postponed = plan.postponed](const outcome& result) {
+        if (result.code == ec::config_conflict && --self->attempts_left > 0)
+          return self->attempt();
+        self->done(result.ok() ? postponed : error_of_change(result), id);
+      });
+    send_change(*node, {.what = std::move(plan.change),
+                        .by = by.text,
+                        .answer = std::move(answer),
+                        .wants_new_rules = plan.is_reviewed});
   }
 };
 

@@ -81,6 +81,7 @@ void resource_change::make_room() {
 
 void resource_change::set_content(resource_version& x, const version_content& content) {
   x.md5 = hex_md5(contents_[x.version] = content.json_with(x.version));
+  x.editor = signature_of_caller();
 }
 
 void resource_change::add_version(resource_version about, const version_content& content) {
@@ -104,6 +105,7 @@ resource_version& resource_change::replace_draft(const version_content& content)
     throw error{404, result_code::resource_not_found, "there is no draft of " + name_.name};
   auto& x = required(edit().draft()->version);
   x.updated_ms = now_ms_;
+  x.author = plan_.by.user;
   set_content(x, content);
   return x;
 }
@@ -276,11 +278,17 @@ std::string resource_change::summary() const {
 
 /// Readers see the parts in this order, so they never find a version without its content.
 void resource_change::finish() {
+  bool is_changed = before_.has_value() != next_.has_value() || !contents_.empty()
+                    || (next_ && json_of(*next_) != json_of(*before_));
+  if (next_ && is_changed)
+    next_->request = {};
+  if (is_changed && !is_from_nacos && needs_review())
+    pass_review();
   for (auto& [version, json] : contents_)
     plan_.publish(name_.key_of(version), json, name_.id(), "");
   if (!next_ && before_) {
     plan_.remove(name_.key());
-  } else if (next_ && (!before_ || !contents_.empty() || json_of(*next_) != json_of(*before_))) {
+  } else if (next_ && is_changed) {
     check_limits();
     next_->updated_ms = now_ms_;
     next_->is_copy = next_->is_copy && is_from_nacos;

@@ -27,6 +27,8 @@ public:
   resource_version& replace_draft(const version_content& content);
   void remove_draft();
 
+  /// Refuses unless the draft has this digest. Empty: any draft, which is not enough for a review.
+  void require_draft(const std::string& digest);
   /// Puts the draft online. @param version empty for the draft, whatever its number is
   /// @returns its number
   std::string submit(const std::string& version, bool becomes_latest);
@@ -70,12 +72,20 @@ private:
   void check_limits() const;
   void update_latest_prompt();
 
+  // In resource_review.cpp.
+  signature signature_of_caller() const;
+  bool needs_review() const;
+  void approve(resource_version& x);
+  /// Refuses the change, or replaces it by a request, unless this user may make it alone.
+  void pass_review();
+
   release_plan& plan_;
   const resource_name& name_;
   const std::int64_t now_ms_;
   std::optional<resource> before_, next_;
   /// The JSON of new and replaced versions.
   std::map<std::string, std::string> contents_;
+  bool has_seen_draft_ = false;
 };
 
 /// Makes changes, and returns a text for the caller. Runs again if another change gets in between.

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "actors/store/replicated_state.hpp"
+#include "protocol/ai/resource.hpp"
 #include "protocol/model/naming_rules.hpp"
 #include "protocol/review/direct_change.hpp"
 #include "protocol/text/text.hpp"
@@ -24,10 +25,12 @@ public:
         is_complete = configs::take_upload(state_.configs_, *publish) && is_complete;
     if (!is_complete)
       return {ec::unavailable, "a part of the content is missing, try again"};
+    bool is_reviewed = from_.rules >= 3 && ai::is_resource_group(x.list.group);
     for (auto& part : x.configs) {
       if (auto why = state_.mirrors_->refusal_of(key_of(part)))
         return {ec::review_refused, std::move(*why)};
-      if (auto why = reviews::refusal_of_part(*state_.reviews_, part, from_.by))
+      if (auto why = reviews::refusal_of_part(*state_.reviews_, part, from_.by);
+          why && !is_reviewed)
         return {ec::review_refused, std::move(*why)};
     }
     if (!std::all_of(x.reads.begin(), x.reads.end(), [&](auto& one) { return is_unchanged(one); })

@@ -23,6 +23,8 @@ std::string describe_change(const resource& before, const resource& after) {
       all.push_back("the label " + label + " is removed");
   if (before.is_enabled != after.is_enabled)
     all.emplace_back(after.is_enabled ? "it is enabled" : "it is disabled");
+  if (!after.request.what.empty() && after.request.until_ms != before.request.until_ms)
+    all.push_back(after.request.by.author + " asks to " + after.request.what);
   if (all.empty() && (before.description != after.description || before.biz_tags != after.biz_tags))
     all.emplace_back("the description or the tags are changed");
   return join_list(all, ", ");

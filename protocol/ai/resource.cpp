@@ -37,6 +37,13 @@ bool is_usable_as_id(std::string_view name) {
   return name.size() <= bytes_max && consists_of(name, id_characters);
 }
 
+signature signature_in(const json_value& x) { return {text_of(x["user"]), text_of(x["account"])}; }
+
+void write_signature(json_writer& out, const signature& x) {
+  if (!x.author.empty())
+    out.field("user", x.author).field("account", x.author_account);
+}
+
 } // namespace
 
 // --- names ---
@@ -107,6 +114,10 @@ std::optional<version_state> version_state_in(std::string_view text) {
 
 // --- versions ---
 
+std::string resource_version::digest() const {
+  return hex_md5(version + ' ' + md5 + ' ' + std::to_string(updated_ms) + ' ' + editor.author);
+}
+
 resource_version* resource::find(std::string_view version) {
   auto found = std::ranges::find(versions, version, &resource_version::version);
   return found == versions.end() ? nullptr : &*found;
@@ -166,13 +177,16 @@ std::optional<resource> resource_in(const json_value& json) {
   resource x{text_of(json["name"]), text_of(json["description"]), text_of(json["bizTags"]),
              json["enable"].boolean() != false, integer(json["updateTime"])};
   x.is_copy = json["copy"].boolean() == true;
+  auto request = json["request"];
+  x.request = {text_of(request["what"]), signature_in(request), integer(request["until"])};
   for (auto& one : json["versions"].elements()) {
     auto version = text_of(one["version"]);
     auto state = version_state_in(text_of(one["status"]));
     if (state && is_version(version) && !x.find(version))
       x.versions.push_back({version, *state, text_of(one["author"]), text_of(one["commitMsg"]),
                             text_of(one["description"]), integer(one["createTime"]),
-                            integer(one["updateTime"]), text_of(one["md5"])});
+                            integer(one["updateTime"]), text_of(one["md5"]), signature_in(one),
+                            text_of(one["approvedBy"])});
   }
   for (auto& [label, version] : json["labels"].members())
     if (x.labels.size() <= resource_labels_max)
@@ -184,11 +198,15 @@ std::string json_of(const resource& x) {
   json_writer out;
   out.begin_object().field("name", x.name).field("description", x.description);
   out.field("bizTags", x.biz_tags).field("enable", x.is_enabled).field("updateTime", x.updated_ms);
+  if (!x.request.what.empty()) {
+    write_signature(out.key("request").begin_object(), x.request.by);
+    out.field("what", x.request.what).field("until", x.request.until_ms).end_object();
+  }
   out.field("copy", x.is_copy).key("labels").begin_object();
   for (auto& [label, version] : x.labels)
     out.field(label, version);
   out.end_object().key("versions").begin_array();
-  for (auto& one : x.versions)
+  for (auto& one : x.versions) {
     out.begin_object()
       .field("version", one.version)
       .field("status", to_string(one.state))
@@ -197,8 +215,12 @@ std::string json_of(const resource& x) {
       .field("description", one.description)
       .field("createTime", one.created_ms)
       .field("updateTime", one.updated_ms)
-      .field("md5", one.md5)
-      .end_object();
+      .field("md5", one.md5);
+    write_signature(out, one.editor);
+    if (!one.approver.empty())
+      out.field("approvedBy", one.approver);
+    out.end_object();
+  }
   return out.end_array().end_object().take();
 }
 

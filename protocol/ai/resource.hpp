@@ -77,6 +77,13 @@ enum class version_state : std::uint8_t { draft, online, offline };
 std::string_view to_string(version_state x);
 std::optional<version_state> version_state_in(std::string_view text);
 
+/// A user who had logged in, as a review compares users. Empty for anybody else.
+struct signature {
+  std::string author;
+  /// See `account_of`.
+  std::string author_account;
+};
+
 struct resource_version {
   std::string version;
   version_state state = version_state::draft;
@@ -88,6 +95,20 @@ struct resource_version {
   /// That of the content. Mirrors and imports copy the parts one by one, and a draft has the key of
   /// its release. Empty in lists that 0.2.0 has written.
   std::string md5 = {};
+  /// Who last changed the content. Empty in copies from Nacos, and after a change by 0.2.0.
+  signature editor = {};
+  std::string approver = {};
+
+  /// Changes with each replacement of a draft.
+  std::string digest() const;
+};
+
+/// A call that takes effect under a review when a second user repeats it.
+struct open_request {
+  /// Such as `delete it`. Empty if there is none.
+  std::string what;
+  signature by;
+  std::int64_t until_ms = 0;
 };
 
 /// Everything but the contents of the versions.
@@ -102,6 +123,8 @@ struct resource {
   std::vector<resource_version> versions = {};
   /// Only copies from Nacos have changed it.
   bool is_copy = false;
+  /// Any other change ends it.
+  open_request request = {};
 
   /// Each of these returns null if there is no such version.
   const resource_version* find(std::string_view version) const;

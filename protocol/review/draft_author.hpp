@@ -8,11 +8,13 @@
 #include "protocol/text/letters.hpp"
 
 /// Whether a user has written a draft. The author of a draft never changes, so a node can decide
-/// this before it proposes a change. Pure, any thread.
+/// this before it proposes a change. A draft is anything with `author` and `author_account`. Pure,
+/// any thread.
 namespace nacre::reviews {
 
 /// Without accounts to compare, the name decides.
-inline bool is_author(const config_draft& x, const access_view::user& who) {
+template <class Draft>
+bool is_author(const Draft& x, const access_view::user& who) {
   if (are_comparable(x.author_account, who.account))
     return x.author_account == who.account;
   return x.author == who.name || std::count(who.names.begin(), who.names.end(), x.author) > 0;
@@ -20,7 +22,8 @@ inline bool is_author(const config_draft& x, const access_view::user& who) {
 
 /// Whether the user is certainly another person than the author. Another account with the same name
 /// may be the same person, for example after a directory was imported again.
-inline bool is_second_person(const config_draft& x, const access_view::user& who) {
+template <class Draft>
+bool is_second_person(const Draft& x, const access_view::user& who) {
   auto login = read_identity(who.outside_identity);
   auto names = who.names;
   names.insert(names.end(), {who.name, login.name, label_of(login)});

@@ -344,7 +344,8 @@ inline needed_level needs_of(const command& x) {
 /// - 2: changing settings doesn't change the kind of a service with persistent instances, and
 ///   `pushVersion` replaces only the version of the same SDK
 /// - 3: removing a user of LDAP or OIDC ends their logins, and removing the last bridge those of
-///   Nacos. Changes of configurations follow `configs::apply_with_details`
+///   Nacos. Changes of configurations follow `configs::apply_with_details`. The release of a
+///   prompt, skill or AgentSpec has passed its review at the sender
 inline constexpr std::uint8_t newest_rules = 3;
 /// The newest rules that 0.2.0 knows.
 inline constexpr std::uint8_t baseline_rules = 2;

@@ -1,5 +1,6 @@
 #include "http/api/ai/ai_call.hpp"
 
+#include "http/api/configs/review_call.hpp"
 #include "http/server/filters.hpp"
 #include "http/server/observe_caller.hpp"
 #include "protocol/configs/config_rules.hpp"
@@ -35,8 +36,12 @@ std::string ai_json(const http_call& c, std::string_view name) {
 }
 
 ai::author ai_author(const http_call& c) {
-  return {c.caller ? c.caller->name : "", c.source_ip(), c.asked_by(),
-          c.caller && !c.caller->is_admin ? c.caller->identity() : "", need_observer(c)};
+  return {c.caller ? c.caller->name : "",
+          c.source_ip(),
+          c.asked_by(),
+          c.caller && !c.caller->is_admin ? c.caller->identity() : "",
+          need_observer(c),
+          user_of(c)};
 }
 
 bool is_partial_search(const http_call& c) { return c.optional("search") == "blur"; }

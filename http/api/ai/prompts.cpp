@@ -25,6 +25,7 @@ void write_prompt_history(json_writer& out, const ai::resource_version& x) {
   write_or_null(out, "commitMsg", x.message);
   out.field("srcUser", x.author.empty() ? "-" : x.author).field("gmtModified", x.updated_ms);
   out.null_field("publishPipelineInfo").field("downloadCount", 0);
+  write_review_of(out, x);
 }
 
 /// @param age 0 for the newest version

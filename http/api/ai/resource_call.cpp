@@ -27,10 +27,12 @@ std::string_view lasting_text(std::string text) {
 // --- the calls that all kinds have ---
 
 std::optional<reply> submit_resource(http_call& c) {
-  return edit_resource(c, [version = std::string(c.optional("version")),
-                           is_latest = updates_latest(c)](ai::resource_change& x) {
-    return json_string(x.submit(version, is_latest));
-  });
+  return edit_resource(
+    c, [version = std::string(c.optional("version")), is_latest = updates_latest(c),
+        digest = std::string(c.first_of({"ifVersion", "digest"}, ""))](ai::resource_change& x) {
+      x.require_draft(digest);
+      return json_string(x.submit(version, is_latest));
+    });
 }
 
 template <void (ai::resource_change::*Publish)(const std::string&, bool)>
@@ -210,6 +212,17 @@ void write_life_cycle(json_writer& out, const ai::resource& x) {
   out.null_field("reviewingVersion").field("downloadCount", 0).field("enable", x.is_enabled);
   out.field("onlineCnt", std::ranges::count(x.versions, ai::version_state::online,
                                             &ai::resource_version::state));
+  if (const auto& open = x.request; !open.what.empty()) {
+    out.key("request").begin_object().field("what", open.what).field("by", open.by.author);
+    out.field("until", open.until_ms).end_object();
+  }
+}
+
+void write_review_of(json_writer& out, const ai::resource_version& x) {
+  if (x.state == ai::version_state::draft)
+    out.field("digest", x.digest());
+  if (!x.approver.empty())
+    out.field("approvedBy", x.approver);
 }
 
 // --- rows ---

@@ -38,7 +38,7 @@ std::optional<reply> show_package(http_call& c) {
   json_writer out;
   write_package_summary(out.begin_object(), c, *x);
   out.key("versions").begin_array();
-  for (auto one = x->versions.rbegin(); one != x->versions.rend(); ++one)
+  for (auto one = x->versions.rbegin(); one != x->versions.rend(); ++one) {
     out.begin_object()
       .field("version", one->version)
       .field("status", to_string(one->state))
@@ -48,8 +48,10 @@ std::optional<reply> show_package(http_call& c) {
       .field("createTime", one->created_ms)
       .field("updateTime", one->updated_ms)
       .null_field("publishPipelineInfo")
-      .field("downloadCount", 0)
-      .end_object();
+      .field("downloadCount", 0);
+    write_review_of(out, *one);
+    out.end_object();
+  }
   return c.value(out.end_array().end_object());
 }
 
@@ -68,6 +70,8 @@ reply files_as_json(const http_call& c, const ai::found_version& x) {
   write_or_null(out, "description", x.about->description);
   if (!is_about_skills(c))
     out.null_field("bizTags");
+  if (c.row->scope != main_api)
+    write_review_of(out, *x.about);
   ai::write_files(out, kind_of_call(c).kind, files_of_version(c, x));
   return c.value(out.end_object());
 }
@@ -192,8 +196,7 @@ std::optional<reply> upload_package(http_call& c) {
     auto next = about;
     if (overwrites && x.draft() && !is_release) {
       auto& draft = change.replace_draft(content);
-      std::tie(draft.author, draft.message, draft.description) =
-        std::tie(next.author, next.message, next.description);
+      std::tie(draft.message, draft.description) = std::tie(next.message, next.description);
     } else {
       next.version = version_for_upload(x, upload.versions);
       change.add_version(next, content);

@@ -47,7 +47,7 @@ operations:
       POST /v3/admin/ai/agentspecs/submit: submitAgentSpecV3
       POST /v3/console/ai/agentspecs/submit: submitAgentSpecConsoleV3
     description: Clients get the version at once. Nothing is scanned.
-    parameters: [agentSpec, version.submitted, updateLatestLabel, ifVersion.unversioned]
+    parameters: [agentSpec, submission]
     returns: {type: string, description: The version that is now online.}
 
   - routes:

@@ -82,7 +82,7 @@ operations:
       POST /v3/admin/ai/prompt/submit: submitPromptV3
       POST /v3/console/ai/prompt/submit: submitPromptConsoleV3
     description: Clients get the version at once. Nothing is scanned.
-    parameters: [prompt, version.submitted, updateLatestLabel, ifVersion.unversioned]
+    parameters: [prompt, submission]
     returns: {type: string, description: The version that is now online.}
 
   - routes:

@@ -7,6 +7,13 @@ parameters:
   md5.served: {type: string, description: "The MD5 of an earlier answer. If it still applies, the status is 304."}
   servedVersion: [version.served, label.served]
   version.submitted: {type: string, description: "The version of the draft. Any other version is refused."}
+  ifVersion.submitted:
+    type: string
+    description: >-
+      The `digest` that `GET …/version` has returned with the draft. If the draft has changed since, the status is
+      409. A namespace with a review requires it.
+  digest.submitted: {type: string, description: Another name for `ifVersion`.}
+  submission: [version.submitted, updateLatestLabel, ifVersion.submitted, digest.submitted]
   version.refused: {type: string, hidden: true, description: "Refused, because the call deletes all versions."}
   version.switched: {type: string, description: "The version to change. Without it, the call sets `enable`."}
   scope.switched:

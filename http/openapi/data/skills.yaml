@@ -67,7 +67,7 @@ operations:
       POST /v3/admin/ai/skills/submit: submitSkillV3
       POST /v3/console/ai/skills/submit: submitSkillConsoleV3
     description: Clients get the version at once. Nothing is scanned.
-    parameters: [skill, version.submitted, updateLatestLabel, ifVersion.unversioned]
+    parameters: [skill, submission]
     returns: {type: string, description: The version that is now online.}
 
   - routes:
