@@ -95,6 +95,7 @@ void config_bridge_state::on(const describe_bridge& msg) {
     .field("waiting", counts.waiting)
     .field("removalsWaiting", x.held().size())
     .field("keptAfterFinish", x.kept().size())
+    .field("hasAiResources", x.has_resources_there())
     .field("problem", problems.empty() ? "" : problems.front())
     .key("problems")
     .begin_array();

@@ -5,6 +5,7 @@
 #include "actors/bridge/bridge_node.hpp"
 #include "actors/configs/read_config.hpp"
 #include "protocol/access/crypto.hpp"
+#include "protocol/ai/nacos_files.hpp"
 #include "protocol/ai/resource.hpp"
 #include "protocol/bridge/config_sides.hpp"
 
@@ -25,9 +26,6 @@ constexpr milliseconds busy_delay{100};
 std::string md5_of(const config_entry_ptr& x) {
   return x && x->formal ? x->formal.md5 : std::string();
 }
-
-/// Nacos can't use nacre's prompts and skills, and their parts must only change together.
-bool is_exchanged(const config_key& x) { return !ai::is_resource_group(x.group); }
 
 /// Versions are compared by the md5 of their content, which doesn't cover the key.
 bool has_other_key(const config_entry_ptr& ours, const configs::publish_fields& theirs) {
@@ -122,8 +120,65 @@ void config_exchange::plan(const config_key& key, steady_time at) {
 }
 
 void config_exchange::fail(const config_key& key, const std::string& why) {
+  if (!is_exchanged(key))
+    return forget(key);
   failed_[key] = why;
   plan(key, now_ + config_retry_delay);
+}
+
+// --- what is exchanged ---
+
+/// The parts of prompts and skills must only change together, and neither side can use those of the
+/// other. Without a prompt of its name, `KEY.json` is an ordinary configuration.
+bool config_exchange::is_exchanged(const config_key& key) const {
+  constexpr std::string_view ending = ".json";
+  if (ai::is_internal(key))
+    return false;
+  if (key.group != ai::latest_prompts_group || !key.data_id.ends_with(ending))
+    return true;
+  auto name = key.data_id.substr(0, key.data_id.size() - ending.size());
+  return !derived_there_.contains(key)
+         && !find(ai::resource_name(ai::resource_kind::prompt, key.namespace_id, name).key());
+}
+
+/// Also ends the synced state, so that no removal follows.
+void config_exchange::forget(const config_key& key) {
+  if (auto x = configs_.find(key); x != configs_.end() && !x->second.synced.empty())
+    unsaved_[key].clear();
+  conflicts_.erase(key);
+  refused_.erase(key);
+  failed_.erase(key);
+  kept_.erase(key);
+  removals_.forget(key);
+  configs_.erase(key);
+}
+
+void config_exchange::take_resources(const nacos_inventory& found) {
+  if (found.problem.empty()) {
+    derived_there_.clear();
+    has_resources_there_ = false;
+  }
+  for (const auto& key : found.configs) {
+    has_resources_there_ = has_resources_there_ || ai::belongs_to_resource(key);
+    if (auto derived = ai::latest_prompt_of(key))
+      derived_there_.insert(std::move(*derived));
+  }
+}
+
+/// A failure otherwise only ends with a reading, which Nacos may refuse for good.
+void config_exchange::forget_needless(const nacos_inventory& found) {
+  std::set<config_key> needless;
+  for (const auto& [key, why] : failed_)
+    if (found.problem.empty() && md5_of(find(key)).empty())
+      needless.insert(key);
+  for (const auto* listed : {&found.configs, &found.in_tenant_public})
+    for (const auto& key : *listed)
+      needless.erase(key);
+  for (const auto& [key, x] : configs_)
+    if (!is_exchanged(key))
+      needless.insert(key);
+  for (const auto& key : needless)
+    forget(key);
 }
 
 // --- changes in Nacos ---
@@ -167,6 +222,8 @@ void config_exchange::on_confirmed(const nacos::known_config& there) {
 }
 
 void config_exchange::on_changed(const config_key& key) {
+  if (!is_exchanged(key))
+    return forget(key);
   configs_[key].is_outdated = true;
   budget_.has_room(now_) ? read(key) : plan(key, now_);
 }
@@ -194,6 +251,8 @@ void config_exchange::take_names(const nacos_inventory& found, steady_time start
   problem_ = found.problem;
   if (!found.namespaces.empty())
     uses_http_ = found.api < nacos_api::v2;
+  take_resources(found);
+  forget_needless(found);
   for (auto& key : found.configs)
     if (is_exchanged(key))
       configs_.try_emplace(key);
@@ -333,6 +392,8 @@ void config_exchange::take_decisions() {
 // --- steps ---
 
 void config_exchange::settle(const config_key& key, const reading& there) {
+  if (!is_exchanged(key))
+    return forget(key);
   auto& x = configs_[key];
   if (!x.theirs || x.is_busy)
     return;

@@ -48,6 +48,9 @@ public:
   /// Names that Nacos has both in the empty tenant and in `public`.
   const std::set<config_key>& in_both_tenants() const { return in_both_tenants_; }
 
+  /// Whether Nacos has prompts, skills or AgentSpecs.
+  bool has_resources_there() const { return has_resources_there_; }
+
   std::size_t size() const { return configs_.size(); }
 
   struct counts {
@@ -88,6 +91,11 @@ private:
     /// Nothing if the configuration doesn't exist there.
     std::optional<fields> content;
   };
+
+  bool is_exchanged(const config_key& key) const;
+  void forget(const config_key& key);
+  void take_resources(const nacos_inventory& found);
+  void forget_needless(const nacos_inventory& found);
 
   config_listening::events listening_events();
   void ask_about_all();
@@ -133,6 +141,9 @@ private:
   std::map<config_key, std::string> failed_;
   std::set<config_key> kept_;
   std::set<config_key> in_both_tenants_;
+  /// The configurations that Nacos derives from its prompts.
+  std::set<config_key> derived_there_;
+  bool has_resources_there_ = false;
   config_removals removals_;
   std::set<std::pair<steady_time, config_key>> agenda_;
   /// The md5 of versions that both sides have, until all nodes store it.
