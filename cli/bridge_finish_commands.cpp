@@ -45,12 +45,31 @@ std::pair<bridge_reports, bool> compare_again(call& c) {
   return await_state(c, bridge_name(c), "comparing both sides", timeout, has_ended);
 }
 
+const std::string ai_not_compared = "ai-not-compared";
+
+bool waives(const call& c, const std::string& code) {
+  return c.has("--yes") || std::ranges::count(split(c["--waive"], ','), code) > 0;
+}
+
+/// The parameters with which the node compares prompts and skills. Empty if it won't.
+fields login_to_compare(call& c, const json_value& verdict) {
+  if (verdict["hasAiResources"].boolean() != true || waives(c, ai_not_compared))
+    return {};
+  if (!c.has("--timeout"))
+    c.node().raise_timeout(1h); // it reads each version
+  if (verdict["username"].text().empty() && !c.has("--user"))
+    return {{"name", bridge_name(c)}};
+  auto login = nacos_administrator(c);
+  return login.back().second.empty() ? fields() : login;
+}
+
 /// Warns of the obstacles that the user waives, and fails with all others.
-void require_no_obstacles(call& c, bool is_compared) {
+/// @returns the parameters that the take-over needs
+fields require_no_obstacles(call& c, bool is_compared) {
   std::string texts;
   std::set<std::string> codes;
   auto add = [&](const std::string& code, const std::string& text) {
-    if (c.has("--yes") || std::ranges::count(split(c["--waive"], ','), code) > 0) {
+    if (waives(c, code)) {
       c.out << "warning: " << text << '\n';
     } else {
       texts += "\n  " + text;
@@ -58,25 +77,33 @@ void require_no_obstacles(call& c, bool is_compared) {
     }
   };
   json_answer verdict(verdict_of(c, bridge_name(c)));
+  auto login = login_to_compare(c, verdict.root());
   for (auto& x : verdict.root()["obstacles"].elements())
-    add(x["code"].text(), obstacle_text(x));
+    if (login.empty() || x["code"].text() != ai_not_compared)
+      add(x["code"].text(), obstacle_text(x));
+  if (auto trial = login; !login.empty()) {
+    trial.emplace_back("dryRun", "true");
+    json_answer compared(c.node().send("POST", std::string(bridges_path) + "/ai", trial));
+    for (auto& x : compared.root()["obstacles"].elements())
+      add(x["code"].text(), obstacle_text(x));
+    c.out << lines_of_texts(compared.root()["unreleased"], "stays behind: ");
+  }
   if (!is_compared)
     add("not-compared", "not-compared: the comparison has not ended, see nacre bridge status");
   if (codes.empty())
-    return;
+    return login.empty() ? fields{{"name", bridge_name(c)}} : login;
   std::cerr << "nacre: the move has obstacles:" << texts << std::endl;
   throw failure("not finished. To finish anyway, use --waive " + printable(join_list(codes, ","))
                   + ", or --yes for all",
                 exit_status::unhealthy);
 }
 
-std::string take_over(call& c, const std::string& leader) {
+std::string take_over(call& c, const std::string& leader, fields parameters) {
+  parameters.insert(
+    parameters.end(),
+    {{"complete", c.has("--yes") ? "false" : "true"}, {"waive", c["--waive"]}, {"node", leader}});
   try {
-    return c.node().send("POST", std::string(bridges_path) + "/instances",
-                         {{"name", bridge_name(c)},
-                          {"complete", c.has("--yes") ? "false" : "true"},
-                          {"waive", c["--waive"]},
-                          {"node", leader}});
+    return c.node().send("POST", std::string(bridges_path) + "/instances", parameters);
   } catch (const state_conflict& x) { // a new obstacle
     throw failure(std::string("not finished: ") + x.what(), exit_status::unhealthy);
   }
@@ -85,8 +112,7 @@ std::string take_over(call& c, const std::string& leader) {
 void finish_move(call& c) {
   verdict_of(c, bridge_name(c)); // fails at once without a bridge, or a verdict
   auto [x, is_compared] = compare_again(c);
-  require_no_obstacles(c, is_compared);
-  json_answer taken(take_over(c, x.joined["leader"].text()));
+  json_answer taken(take_over(c, x.joined["leader"].text(), require_no_obstacles(c, is_compared)));
   if (integer(taken.root()["failed"]) > 0)
     throw failure("not finished: " + cell(taken.root()["problem"]), exit_status::unhealthy);
   c.out << "nacre has taken over "
@@ -135,6 +161,7 @@ void add_bridge_finish_commands(command_table& table) {
     table, "finish", "Takes over what is left in Nacos, so that it can be stopped.",
     {bridge_argument()},
     {{"--waive", "CODES", "Finish in spite of these obstacles, separated by commas."},
+     administrator_option(),
      {"--yes", "", "Finish in spite of all obstacles."}},
     finish_move);
   add_bridge_command(table, "remove",

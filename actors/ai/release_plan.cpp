@@ -67,7 +67,7 @@ struct release_run : std::enable_shared_from_this<release_run> {
   void attempt() {
     release_plan plan(*node, by);
     auto refused = fill_and_check(plan);
-    if (plan.is_repeated)
+    if (plan.is_repeated || plan.is_trial)
       return done(refused, plan.id);
     if (!refused)
       return send(plan);
@@ -88,6 +88,8 @@ struct release_run : std::enable_shared_from_this<release_run> {
     try {
       if (auto refused = fill(plan))
         return refused;
+    } catch (const error& refused) {
+      return refused;
     } catch (const missing_content&) {
       return {503, result_code::server_error, "this node doesn't have all versions yet, try again"};
     }

@@ -34,13 +34,15 @@ public:
   bool is_repeated = false;
   /// Otherwise, only those with the status 404 or 409 do.
   bool refusals_depend_on_state = false;
+  /// The change is checked, but not made.
+  bool is_trial = false;
   /// The change has passed the review of its resource, so its parts need no drafts.
   bool is_reviewed = false;
   /// The answer after the change, if that only records a request.
   error postponed;
 };
 
-/// Fills the plan, or refuses the request. Runs again if another change gets in between.
+/// Fills the plan, or returns or throws a refusal. Runs again if another change gets in between.
 using planner = std::function<error(release_plan&)>;
 using release_done = std::function<void(const error&, const std::string& id)>;
 

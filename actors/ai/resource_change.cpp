@@ -1,8 +1,10 @@
 #include "actors/ai/resource_change.hpp"
 
 #include "actors/ai/resource_reads.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/ai/describe_change.hpp"
+#include "protocol/ai/nacos_resource.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/text/text.hpp"
 #include "protocol/wire/record_version.hpp"
@@ -19,11 +21,6 @@ error invalid_change(std::string text) {
 std::string served_version(const std::optional<resource>& x) {
   auto* latest = x && x->is_enabled ? x->latest() : nullptr;
   return latest ? latest->version : "";
-}
-
-bool is_released(const resource& x, const std::string& version) {
-  auto* found = x.find(version);
-  return found && found->state != version_state::draft;
 }
 
 } // namespace
@@ -197,7 +194,7 @@ void resource_change::add_copy_of(const resource& theirs, const resource_version
                                   const version_content& content) {
   auto& x = edit_or_create();
   if (x.is_copy) {
-    if (about.state == version_state::draft && is_released(x, about.version))
+    if (about.state == version_state::draft && x.is_released(about.version))
       throw error{409, result_code::resource_conflict,
                   "it is a draft in Nacos, so the earlier release stays in nacre"};
     x.is_enabled = theirs.is_enabled;
@@ -215,23 +212,12 @@ void resource_change::add_copy_of(const resource& theirs, const resource_version
 }
 
 void resource_change::follow(const resource& theirs) {
-  auto& x = edit_or_create();
-  if (!x.is_copy)
+  if (!next_ && theirs.versions.empty())
     return;
-  x.description = theirs.description;
-  x.biz_tags = theirs.biz_tags;
-  x.is_enabled = theirs.is_enabled;
-  for (auto& one : theirs.versions)
-    if (auto* own = x.find(one.version);
-        own && own->state != version_state::draft && one.state != version_state::draft)
-      own->state = one.state;
-  // A version that Nacos has deleted stays, so clients must still find it by its labels.
-  std::erase_if(x.labels, [&](auto& label) {
-    return is_released(theirs, label.second) || !is_released(x, label.second);
-  });
-  // A label without its version stays, so that clients get an error instead of the latest version.
-  for (auto& [label, version] : theirs.labels)
-    x.labels[label] = version;
+  if (auto& x = edit_or_create(); x.is_copy)
+    take_state(x, theirs);
+  // A bridge of 0.2.0 would copy the latest prompt to Nacos.
+  has_followed_ = members_understand(node_level, plan_.node.cluster);
 }
 
 // --- the plan ---
@@ -257,7 +243,8 @@ void resource_change::check_limits() const {
 void resource_change::update_latest_prompt() {
   auto key = name_.key_of_latest();
   auto version = served_version(next_);
-  if (!key || is_from_nacos || version == served_version(before_))
+  // While versions are copied, listeners would get each old one in turn.
+  if (!key || (is_from_nacos ? !has_followed_ : version == served_version(before_)))
     return;
   auto added = contents_.find(version);
   auto stored =
@@ -269,7 +256,9 @@ void resource_change::update_latest_prompt() {
     return plan_.remove(*key);
   json_writer out;
   write_prompt(out.begin_object(), name_.name, stored->root(), hex_md5(*stored->text));
-  plan_.publish(*key, out.end_object().take(), name_.id(), "");
+  auto json = out.end_object().take();
+  if (auto known = plan_.find(*key); !known || known->formal.md5 != hex_md5(json))
+    plan_.publish(*key, std::move(json), name_.id(), "");
 }
 
 std::string resource_change::summary() const {
@@ -310,14 +299,10 @@ void change_resource(const node_context_ptr& node, author by, resource_name name
     return done(refused, "");
   auto fill = [name = std::move(name), edit = std::move(edit)](release_plan& plan) {
     plan.refusals_depend_on_state = true;
-    try {
-      resource_change change(plan, name);
-      plan.id = edit(change);
-      change.finish();
-      return error();
-    } catch (const error& refused) {
-      return refused;
-    }
+    resource_change change(plan, name);
+    plan.id = edit(change);
+    change.finish();
+    return error();
   };
   carry_out(node, std::move(by), std::move(fill), std::move(done));
 }

@@ -61,8 +61,7 @@ public:
   /// Adds all changes to the plan.
   void finish();
 
-  /// Set this before any edit. It leaves the configuration with the latest prompt unchanged: a
-  /// bridge syncs that one, so listeners on both sides would get each old version in turn.
+  /// Set this before any edit. Under a review, only exempt users can copy.
   bool is_from_nacos = false;
 
 private:
@@ -86,6 +85,7 @@ private:
   /// The JSON of new and replaced versions.
   std::map<std::string, std::string> contents_;
   bool has_seen_draft_ = false;
+  bool has_followed_ = false;
 };
 
 /// Makes changes, and returns a text for the caller. Runs again if another change gets in between.

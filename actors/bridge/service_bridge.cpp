@@ -230,6 +230,7 @@ void service_bridge_state::on(const survey_nacos& msg) {
     case survey_nacos::kind::preview_users:
       return surveys.push_back(copy_nacos_users(given));
     case survey_nacos::kind::ai:
+    case survey_nacos::kind::preview_ai:
       return surveys.push_back(copy_nacos_ai(given));
     case survey_nacos::kind::take_over:
     case survey_nacos::kind::take_over_anyway:

@@ -97,14 +97,4 @@ void survey::write_texts(json_writer& out, std::string_view name,
   out.end_array();
 }
 
-std::string_view unserved_group(std::string_view group) {
-  if (group.starts_with("prompt__"))
-    return "prompts: run nacre bridge ai after their last change in Nacos";
-  if (group.starts_with("skill_"))
-    return "skills: run nacre bridge ai after their last change in Nacos";
-  if (group.starts_with("agentspec__"))
-    return "AgentSpecs: run nacre bridge ai after their last change in Nacos";
-  return {};
-}
-
 } // namespace nacre

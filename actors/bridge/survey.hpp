@@ -81,10 +81,6 @@ private:
   std::function<void(const sent_changes&)> after_changes_;
 };
 
-/// Returns advice for a group whose data needs more than a copy of its configurations.
-/// Returns an empty text for all other groups.
-std::string_view unserved_group(std::string_view group);
-
 std::unique_ptr<survey> check_nacos(const survey::start& x);
 std::unique_ptr<survey> check_nacos_login(const survey::start& x);
 std::unique_ptr<survey> list_nacos_clients(const survey::start& x);

@@ -10,9 +10,12 @@
 #include "actors/bridge/page_text.hpp"
 #include "actors/bridge/survey.hpp"
 #include "actors/tables/missing_content.hpp"
+#include "config/join_list.hpp"
 #include "protocol/access/crypto.hpp"
+#include "protocol/ai/describe_change.hpp"
 #include "protocol/ai/nacos_resource.hpp"
 #include "protocol/configs/config_rules.hpp"
+#include "protocol/verdict_obstacle.hpp"
 
 namespace nacre {
 
@@ -29,7 +32,8 @@ std::string text_about(const ai::resource_name& x, const std::string& version) {
          + (version.empty() ? "" : ' ' + version) + " in " + x.namespace_id;
 }
 
-/// Copies one resource after another, with one change for each version.
+/// Copies one resource after another, with one change for each version. A preview, and a private
+/// resource without the operator's word, only try these changes.
 class ai_copy final : public survey {
 public:
   explicit ai_copy(const start& x) : survey(x) {
@@ -60,7 +64,8 @@ private:
     for (auto& space : namespaces_)
       for (auto& kind : ai::resource_kinds)
         for (auto& entry : ai::entries_of(*node_, space, ai::resource_name::group_of(kind.kind)))
-          if (auto x = listed.contains(entry->key) ? nullptr : readable(entry); x && x->is_copy)
+          if (auto x = listed.contains(entry->key) ? nullptr : readable(entry);
+              x && x->is_copy && x->is_enabled && x->latest())
             only_here_.push_back(text_about({kind.kind, space, x->name}, ""));
   }
 
@@ -77,15 +82,24 @@ private:
       x.parameters.emplace_back("pageSize", std::to_string(items_per_page));
       return x;
     };
-    auto take = [this, kind](const nacos_page& page, const std::string& space) {
+    auto take = [this, kind, seen = std::make_shared<std::set<config_key>>()](
+                  const nacos_page& page, const std::string& space) {
       json_answer answer(page.body);
       auto data = answer.root()["data"];
       if (!data["pageItems"].is_array())
         return page_end::unreadable;
+      if (integer(data["pageNumber"]) <= 1)
+        seen->clear();
       for (auto& x : data["pageItems"].elements())
-        waiting_.emplace_back(kind, space, ai::name_in_nacos(kind, x));
+        if (ai::resource_name one(kind, space, ai::name_in_nacos(kind, x));
+            seen->insert(one.key()).second)
+          waiting_.push_back(std::move(one));
       // Nacos may send smaller pages than requested.
       bool has_more = integer(data["pageNumber"]) < integer(data["pagesAvailable"]);
+      // Its order can change between two pages.
+      if (!has_more && std::ssize(*seen) < integer(data["totalCount"]))
+        blocked_.push_back("the list of the kind " + std::string(ai::row_of(kind).title) + " in "
+                           + space + " has changed while it was read: repeat the command");
       return has_more ? page_end::more : page_end::last;
     };
     read_list(requests_.pages_of(0), {namespaces_, query, take},
@@ -120,22 +134,35 @@ private:
       });
   }
 
+  bool is_withheld() const { return is_private_ && !order_.includes_private; }
+
+  /// @param then gets whether it has succeeded
   void change(const std::string& version, std::function<void(ai::resource_change&)> edit,
               std::function<void(bool)> then) {
     auto answer = requests_.ticket([=, this](const outcome& result) {
       if (!result.ok())
         blocked_.push_back(about(version) + ": " + result.text);
+      else if (!result.text.empty())
+        steps_.push_back(result.text);
       then(result.ok());
     });
-    auto copy = [edit = std::move(edit)](ai::resource_change& x) {
+    auto fill = [name = name(), edit = std::move(edit),
+                 is_trial = is_preview_ || is_withheld()](ai::release_plan& plan) {
+      plan.refusals_depend_on_state = true;
+      ai::resource_change x(plan, name);
       x.is_from_nacos = true;
       edit(x);
-      return std::string();
+      x.finish();
+      plan.is_trial = is_trial || plan.change.configs.empty();
+      plan.id = x.summary();
+      if (plan.id.empty() && !plan.change.configs.empty())
+        plan.id = key_of(plan.change.configs.back()).data_id + " is updated";
+      return ai::error();
     };
-    ai::change_resource(node_, {order_.link.username, "", order_.by}, name(), copy,
-                        [answer](const ai::error& x, const std::string&) {
-                          complete(answer, {x ? ec::illegal_value : ec::none, x.text});
-                        });
+    ai::carry_out(node_, {order_.link.username, "", order_.by}, fill,
+                  [answer](const ai::error& x, const std::string& summary) {
+                    complete(answer, {x ? ec::illegal_value : ec::none, x ? x.text : summary});
+                  });
   }
 
   /// Null if nacre lacks it, or can't read it.
@@ -164,11 +191,21 @@ private:
     if (waiting_.empty())
       return report();
     auto take = [this](const json_value& data) {
-      auto found = ai::resource_in_nacos(name().kind, data);
+      std::map<std::string, std::string> left_out;
+      auto found = ai::resource_in_nacos(name().kind, data, &left_out);
       if (!found)
         return false;
       theirs_ = std::make_shared<const ai::resource>(std::move(*found));
-      if (data["scope"].string() == "PRIVATE")
+      for (const auto& [version, state] : left_out)
+        unreleased_.push_back(about(version) + ": " + state);
+      is_private_ = data["scope"].string() != "PUBLIC"; // prompts have no scope
+      if (is_withheld() && !ours()) {
+        if (!theirs_->versions.empty())
+          withheld_.push_back(about());
+        end_resource();
+        return true;
+      }
+      if (is_private_)
         private_.push_back(about());
       next_version_ = 0;
       copy_next_version();
@@ -198,7 +235,7 @@ private:
         x.add_copy_of(*theirs, version, content);
       };
       change(version.version, add, [this](bool is_done) {
-        versions_ += is_done ? 1 : 0;
+        versions_ += is_done && !is_withheld() ? 1 : 0;
         copy_next_version();
       });
       return true;
@@ -209,39 +246,93 @@ private:
   void copy_labels() {
     auto follow = [theirs = theirs_](ai::resource_change& x) { x.follow(*theirs); };
     change("", follow, [this](bool is_done) {
-      resources_ += is_done ? 1 : 0;
-      auto known = ours();
-      if (known && !known->is_copy)
-        kept_.push_back(about());
-      for (std::size_t i = 0; known && known->is_copy && i < known->versions.size(); ++i)
-        if (!theirs_->find(known->versions[i].version))
-          only_here_.push_back(about(known->versions[i].version));
+      resources_ += is_done && !is_withheld() ? 1 : 0;
+      if (auto known = ours())
+        note_what_stays(*known);
+      if (const auto* latest = theirs_->latest();
+          latest && theirs_->is_enabled && !is_latest_in_nacos(*latest))
+        notes_.push_back(about() + ": Nacos serves no version by default, and nacre serves "
+                         + latest->version);
       end_resource();
     });
   }
 
+  bool is_latest_in_nacos(const ai::resource_version& x) const {
+    auto label = theirs_->labels.find(ai::latest_label);
+    return label != theirs_->labels.end() && label->second == x.version;
+  }
+
+  void note_what_stays(const ai::resource& known) {
+    auto followed = known;
+    ai::take_state(followed, *theirs_);
+    if (auto rest = ai::describe_change(known, followed); !known.is_copy && !rest.empty())
+      kept_.push_back(about() + " (in Nacos, " + rest + ')');
+    for (const auto& x : known.versions)
+      if (known.is_copy && x.state == ai::version_state::online && !theirs_->find(x.version))
+        only_here_.push_back(about(x.version));
+  }
+
   void end_resource() {
+    if (!steps_.empty())
+      (is_withheld() ? stale_ : changes_)
+        .push_back(about() + ": " + join_list(std::exchange(steps_, {}), ", "));
     waiting_.pop_front();
     copy_next_resource();
   }
 
-  void report() const {
+  /// What speaks against stopping Nacos, as long as the changes are not made.
+  std::vector<verdict_obstacle> obstacles() const {
+    std::vector<verdict_obstacle> all;
+    auto add = [&](std::string_view code,
+                   std::initializer_list<const std::vector<std::string>*> lists,
+                   const std::string& what) {
+      verdict_obstacle x{code, {}};
+      for (const auto* list : lists) {
+        x.count += std::ssize(*list);
+        x.detail = x.detail.empty() && !list->empty() ? list->front() : x.detail;
+      }
+      x.text = what + ": " + x.detail
+               + (x.count > 1 ? ", and " + std::to_string(x.count - 1) + " more" : "")
+               + ". See nacre bridge ai --dry-run";
+      if (x.count > 0)
+        all.push_back(std::move(x));
+    };
+    add("ai-differences", {&blocked_, &changes_, &stale_}, "not copied as Nacos has it now");
+    add("ai-private", {&withheld_}, "private in Nacos, and not copied");
+    add("ai-conflicts", {&only_here_, &kept_}, "deleted in Nacos, or changed in nacre");
+    return all;
+  }
+
+  void report() {
     json_writer out;
     out.begin_object().field("resources", resources_).field("versions", versions_);
+    if (is_preview_)
+      write_obstacles(out, obstacles());
+    withheld_.insert(withheld_.end(), stale_.begin(), stale_.end());
+    write_texts(out, "changes", changes_);
     write_texts(out, "blocked", blocked_);
+    write_texts(out, "withheld", withheld_);
+    write_texts(out, "unreleased", unreleased_);
     write_texts(out, "kept", kept_);
     write_texts(out, "onlyInNacre", only_here_);
     write_texts(out, "private", private_);
+    write_texts(out, "notes", notes_);
     finish(out);
   }
 
+  const bool is_preview_ = order_.what == survey_nacos::kind::preview_ai;
   std::vector<std::string> namespaces_;
   /// The first one is being copied.
   std::deque<ai::resource_name> waiting_;
   ai::resource_ptr theirs_;
+  bool is_private_ = false;
   std::size_t next_version_ = 0;
+  /// Its changes so far.
+  std::vector<std::string> steps_;
   std::size_t resources_ = 0, versions_ = 0;
-  std::vector<std::string> blocked_, kept_, only_here_, private_;
+  std::vector<std::string> changes_, blocked_, unreleased_, kept_, only_here_, private_, notes_;
+  /// Private ones without the operator's word: those that nacre lacks, and those that differ.
+  std::vector<std::string> withheld_, stale_;
 };
 
 } // namespace

@@ -13,6 +13,7 @@
 #include "config/base64.hpp"
 #include "config/join_list.hpp"
 #include "protocol/access/token.hpp"
+#include "protocol/ai/nacos_files.hpp"
 #include "protocol/bridge/refusals.hpp"
 
 namespace nacre {
@@ -164,14 +165,12 @@ private:
       unasked_.push_back({key, {}, nacos::default_tenant::empty});
     for (auto& key : found.in_tenant_public)
       unasked_.push_back({key, {}, nacos::default_tenant::named_public});
-    configs_ = unasked_.size() - both.size();
-    std::set<std::string_view> unserved;
+    std::erase_if(unasked_, [](auto& x) { return ai::is_internal(x.key); });
+    configs_ = unasked_.size() - std::min(both.size(), unasked_.size());
     for (auto& x : unasked_) {
       on_both_sides_ += node_->configs.table.find(x.key) ? 1 : 0;
       if (auto why = nacos::refusal_of({.key = x.key, .content = "-"}, node_->checks))
         note_finding(x.key.text(), "nacre would refuse it: " + *why);
-      if (auto why = unserved_group(x.key.group); !why.empty())
-        unserved.insert(why);
     }
     notes_.insert(
       notes_.end(),
@@ -179,7 +178,9 @@ private:
        "if clients use a namespace that nobody has created in Nacos, create it in nacre",
        "gray versions for tags or labels can't be found, and are not copied: end these releases "
        "before their applications move"});
-    notes_.insert(notes_.end(), unserved.begin(), unserved.end());
+    if (std::ranges::any_of(found.configs, ai::belongs_to_resource))
+      notes_.emplace_back(
+        "the bridge doesn't sync prompts, skills and AgentSpecs: run nacre bridge ai");
     for (std::size_t i = 0; i < betas_at_once; ++i)
       ask_for_beta();
   }

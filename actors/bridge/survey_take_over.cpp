@@ -118,12 +118,6 @@ private:
     // Nacos has no list of these.
     left_.emplace_back("gray versions, the history of configurations, and any namespace that was "
                        "neither created in Nacos nor used in nacre");
-    std::set<std::string_view> unserved;
-    node_->configs.table.for_each([&](const config_entry_ptr& x) {
-      if (auto why = unserved_group(x->key.group); !why.empty() && unserved.insert(why).second)
-        left_.emplace_back(why);
-      return true;
-    });
     send_all(std::move(wanted_), [this](const sent_changes& sent) {
       if (sent.failed > 0)
         return report(sent);

@@ -97,6 +97,8 @@ struct survey_nacos {
     preview_users,
     /// Copies prompts, skills and AgentSpecs.
     ai,
+    /// Reports what `ai` would change.
+    preview_ai,
     /// Takes over persistent instances and settings. Changes nothing if a part can't be read.
     take_over,
     /// The same, but uses nacre's copies for what can't be read.
@@ -110,6 +112,8 @@ struct survey_nacos {
   ticket_ptr answer;
   /// The id of the removals that a preview has reported, if `users` may make them.
   std::string confirmed{};
+  /// `ai` may copy what is not known to be public.
+  bool includes_private = false;
 };
 
 } // namespace nacre

@@ -7,11 +7,25 @@
 
 namespace nacre::ai {
 
+namespace {
+
+/// A version that a scanner has rejected can be a draft again. The result is JSON, or a text of it.
+std::string state_in_nacos(const json_value& version) {
+  auto state = text_of(version["status"]);
+  auto result = version["publishPipelineInfo"];
+  json_document text(result.text());
+  bool is_rejected = (result.is_object() ? result : text.root())["status"].text() == "REJECTED";
+  return is_rejected && state != "online" && state != "offline" ? "rejected" : state;
+}
+
+} // namespace
+
 std::string name_in_nacos(resource_kind kind, const json_value& x) {
   return text_of(x[kind == resource_kind::prompt ? "promptKey" : "name"]);
 }
 
-std::optional<resource> resource_in_nacos(resource_kind kind, const json_value& x) {
+std::optional<resource> resource_in_nacos(resource_kind kind, const json_value& x,
+                                          std::map<std::string, std::string>* left_out) {
   bool is_prompt = kind == resource_kind::prompt;
   auto versions = x[is_prompt ? "versionDetails" : "versions"];
   if (!versions.is_array())
@@ -21,17 +35,41 @@ std::optional<resource> resource_in_nacos(resource_kind kind, const json_value& 
   for (auto& [label, version] : x["labels"].members())
     found.labels.emplace(label, text_of(version));
   for (auto& one : versions.elements())
-    found.versions.push_back(
-      {.version = text_of(one["version"]),
-       .state = version_state_in(text_of(one["status"])).value_or(version_state::draft),
-       .author = text_of(one[is_prompt ? "srcUser" : "author"]),
-       .message = text_of(one["commitMsg"]),
-       .created_ms = integer(one[is_prompt ? "gmtModified" : "createTime"]),
-       .updated_ms = integer(one[is_prompt ? "gmtModified" : "updateTime"])});
+    if (auto state = version_state_in(state_in_nacos(one)))
+      found.versions.push_back(
+        {.version = text_of(one["version"]),
+         .state = *state,
+         .author = text_of(one[is_prompt ? "srcUser" : "author"]),
+         .message = text_of(one["commitMsg"]),
+         .created_ms = integer(one[is_prompt ? "gmtModified" : "createTime"]),
+         .updated_ms = integer(one[is_prompt ? "gmtModified" : "updateTime"]),
+         .approver = text_of(one["approvedBy"])});
+    else if (left_out)
+      left_out->emplace(text_of(one["version"]), state_in_nacos(one));
   std::ranges::reverse(found.versions);
   if (!is_prompt) // those are sorted by their last change, and prompts have no other time
     std::ranges::stable_sort(found.versions, {}, &resource_version::created_ms);
   return found;
+}
+
+void take_state(resource& x, const resource& theirs) {
+  x.description = theirs.description;
+  x.biz_tags = theirs.biz_tags;
+  x.is_enabled = theirs.is_enabled;
+  for (const auto& one : theirs.versions)
+    if (x.is_released(one.version) && one.state != version_state::draft)
+      x.find(one.version)->state = one.state;
+  // 0.2.0 has also copied rejected versions as drafts.
+  std::erase_if(x.versions, [&](auto& one) {
+    return x.is_copy && one.state == version_state::draft && !theirs.find(one.version);
+  });
+  // A version that Nacos has deleted stays, so clients must still find it by its labels.
+  std::erase_if(x.labels, [&](auto& label) {
+    return theirs.is_released(label.second) || !x.is_released(label.second);
+  });
+  // A label without its version stays, so that clients get an error instead of the latest version.
+  for (const auto& [label, version] : theirs.labels)
+    x.labels[label] = version;
 }
 
 std::optional<version_content> content_in_nacos(resource_kind kind, const json_value& x) {

@@ -28,13 +28,10 @@ bool is_version_number(std::string_view x) {
   return !x.empty() && x.size() <= digits_max && x.find_first_not_of("0123456789") == x.npos;
 }
 
-/// Besides ASCII letters and digits. Readers and copies refuse data IDs with others.
-constexpr std::string_view id_characters = "_-.:";
-
 /// Leaves room for a version in a dataId.
 bool is_usable_as_id(std::string_view name) {
   constexpr std::size_t bytes_max = 128;
-  return name.size() <= bytes_max && consists_of(name, id_characters);
+  return name.size() <= bytes_max && has_id_characters(name);
 }
 
 signature signature_in(const json_value& x) { return {text_of(x["user"]), text_of(x["account"])}; }
@@ -47,6 +44,8 @@ void write_signature(json_writer& out, const signature& x) {
 } // namespace
 
 // --- names ---
+
+bool has_id_characters(std::string_view x) { return consists_of(x, "_-.:"); }
 
 resource_name::resource_name(resource_kind of_kind, std::string in_namespace, std::string text)
   : kind(of_kind),
@@ -64,8 +63,8 @@ config_key resource_name::key_of(std::string_view version) const {
 
 std::optional<config_key> resource_name::key_of_latest() const {
   constexpr std::size_t data_id_bytes_max = 255;
-  config_key key{namespace_id, "nacos-ai-prompt", name + ".json"};
-  bool is_valid = key.data_id.size() <= data_id_bytes_max && consists_of(name, id_characters);
+  config_key key{namespace_id, latest_prompts_group, name + ".json"};
+  bool is_valid = key.data_id.size() <= data_id_bytes_max && has_id_characters(name);
   return kind == resource_kind::prompt && is_valid ? std::optional(key) : std::nullopt;
 }
 
@@ -143,6 +142,11 @@ const resource_version* resource::latest() const {
         && (!highest || is_lower_version(highest->version, x.version)))
       highest = &x;
   return highest;
+}
+
+bool resource::is_released(std::string_view version) const {
+  const auto* found = find(version);
+  return found && found->state != version_state::draft;
 }
 
 std::string resource::next_version() const {

@@ -43,6 +43,10 @@ inline constexpr std::size_t resource_labels_max = 50;
 /// Descriptions, tags, messages and labels are in one configuration for all versions.
 inline constexpr std::size_t resource_text_bytes_max = 8 * 1024;
 inline constexpr const char* latest_label = "latest";
+inline constexpr const char* latest_prompts_group = "nacos-ai-prompt";
+
+/// Readers and copies refuse data IDs with other characters.
+bool has_id_characters(std::string_view x);
 
 /// Names a resource, and the configurations that it is stored in.
 class resource_name {
@@ -132,6 +136,9 @@ struct resource {
   const resource_version* draft() const;
   /// The one with the label `latest` if it is online, and otherwise the highest online one.
   const resource_version* latest() const;
+
+  /// Whether the version exists, and is no draft.
+  bool is_released(std::string_view version) const;
 
   /// `biz_tags` as a JSON array, or split at commas.
   std::vector<std::string> tags() const;

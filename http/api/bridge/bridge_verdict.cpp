@@ -86,6 +86,7 @@ void bridge_verdict::add_services(const std::string& node, const json_value& x) 
 
 void bridge_verdict::add_configs(const json_value& x) {
   equal_configs_ = x["equal"].integer();
+  has_ai_resources_ = x["hasAiResources"].boolean() == true;
   conflicts_ = std::ssize(x["conflicts"].elements());
   failed_configs_ = std::ssize(x["failed"].elements());
   kept_configs_ = x["keptAfterFinish"].integer();
@@ -147,6 +148,10 @@ void bridge_verdict::add_clients(const json_value& report) {
          x["server"].text() + " doesn't say who still uses it: " + x["why"].text(), 0,
          x["server"].text(), x["why"].text()});
   }
+  if (has_ai_resources() && !is_finished_)
+    obstacles_.push_back(
+      {ai_not_compared, "Nacos has prompts, skills or AgentSpecs. nacre bridge ai copies them, and "
+                        "nacre bridge finish compares them"});
   // Nothing reports this once the bridge is removed.
   if (!open_error_.empty())
     obstacles_.push_back({"open", open_error_, 0, {}, open_error_});
@@ -172,6 +177,7 @@ void bridge_verdict::write(json_writer& out) const {
   if (can_stop_)
     out.field("canStop", *can_stop_)
       .field("nacosStopped", is_nacos_stopped_)
+      .field("hasAiResources", has_ai_resources())
       .field("onlyInNacos", only_in_nacos_);
   write_obstacles(out, obstacles_);
   write_texts("servers", servers_);

@@ -24,6 +24,11 @@ public:
   /// Those for a move, and after `add_clients` also those for stopping Nacos.
   const std::vector<verdict_obstacle>& obstacles() const { return obstacles_; }
 
+  /// Whether Nacos still runs with prompts, skills or AgentSpecs. Only its administrator can
+  /// compare them, so they are this obstacle until the move is finished.
+  bool has_ai_resources() const { return has_ai_resources_ && !is_nacos_stopped_; }
+  static constexpr std::string_view ai_not_compared = "ai-not-compared";
+
   /// Writes the fields, without braces.
   void write(json_writer& out) const;
 
@@ -39,6 +44,7 @@ private:
   /// Nothing before `add_clients`.
   std::optional<bool> can_stop_;
   bool is_nacos_stopped_ = false;
+  bool has_ai_resources_ = false;
 
   std::string name_;
   std::vector<std::string> servers_;

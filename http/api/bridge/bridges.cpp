@@ -198,10 +198,11 @@ std::optional<reply> resolve_conflict(http_call& c) {
 
 // --- Nacos ---
 
-std::optional<reply> start_survey(http_call& c, survey_nacos::kind what, bridge_link link) {
+std::optional<reply> start_survey(http_call& c, survey_nacos::kind what, bridge_link link,
+                                  bool includes_private = false) {
   caf::anon_send(c.context().bridges.services.get(),
                  survey_nacos{what, std::move(link), c.asked_by(), c.later(report_or_error),
-                              std::string(c.optional("removalsId"))});
+                              std::string(c.optional("removalsId")), includes_private});
   return std::nullopt;
 }
 
@@ -220,8 +221,9 @@ std::optional<reply> list_clients_of_nacos(http_call& c) {
 
 bridge_link link_as_administrator(const http_call& c) {
   auto link = named_link(c);
-  link.username = c.optional("username", "nacos");
   link.password = c.params.find("password").value_or("");
+  if (!link.username.empty() || !link.password.empty())
+    link.username = c.optional("username", "nacos");
   return link;
 }
 
@@ -232,7 +234,9 @@ std::optional<reply> copy_users(http_call& c) {
 }
 
 std::optional<reply> copy_ai_resources(http_call& c) {
-  return start_survey(c, survey_nacos::kind::ai, link_as_administrator(c));
+  using enum survey_nacos::kind;
+  return start_survey(c, read_flag(c, "dryRun") ? preview_ai : ai, link_as_administrator(c),
+                      read_flag(c, "includePrivate"));
 }
 
 /// Asks all nodes of nacre and of Nacos.
@@ -275,6 +279,51 @@ std::optional<reply> show_verdict(http_call& c) {
   return std::nullopt;
 }
 
+/// The last steps of a move. Any thread.
+struct move_end {
+  node_context_ptr node;
+  survey_nacos order;
+  bridge_link administrator;
+  std::string waived;
+
+  bool is_waived(std::string_view code) const {
+    return std::ranges::count(split(waived, ','), code) > 0;
+  }
+
+  void compare_resources(const bridge_verdict& verdict) const {
+    bool can_read = administrator.username.empty() || !administrator.password.empty();
+    if (!verdict.has_ai_resources() || !can_read || is_waived(bridge_verdict::ai_not_compared))
+      return decide(verdict.obstacles());
+    auto add = [self = *this, known = verdict.obstacles()](const outcome& compared) {
+      if (!compared.ok())
+        return complete(self.order.answer, compared);
+      auto all = known;
+      std::erase_if(all, [](auto& x) { return x.code == bridge_verdict::ai_not_compared; });
+      json_answer report(compared.text);
+      for (auto& x : report.root()["obstacles"].elements())
+        all.push_back({x["code"].string().value_or(""),
+                       x["text"].text(),
+                       x["count"].integer(),
+                       {},
+                       x["detail"].text()});
+      self.decide(std::move(all));
+    };
+    caf::anon_send(
+      node->bridges.services.get(),
+      survey_nacos{survey_nacos::kind::preview_ai, administrator, order.by, ticket_for(add)});
+  }
+
+  void decide(std::vector<verdict_obstacle> left) const {
+    std::erase_if(left, [this](auto& x) { return is_waived(x.code); });
+    if (left.empty())
+      return caf::anon_send(node->bridges.services.get(), order);
+    json_writer out;
+    out.begin_object().field("error", join_list(left, "; ", [](auto& x) { return x.text; }));
+    write_obstacles(out, left);
+    complete(order.answer, {ec::config_conflict, out.end_object().take()});
+  }
+};
+
 std::optional<reply> take_over_services(http_call& c) {
   using enum survey_nacos::kind;
   auto link = named_link(c);
@@ -286,20 +335,11 @@ std::optional<reply> take_over_services(http_call& c) {
     result.status = x.code == ec::config_conflict ? 409 : result.status;
     return result;
   });
-  auto decide = [node = c.env.context, order = survey_nacos{take_over, link, c.asked_by(), answer},
-                 waived = std::string(c.optional("waive"))](const bridge_verdict& verdict, auto) {
-    auto left = verdict.obstacles();
-    std::erase_if(left, [names = split(waived, ',')](auto& x) {
-      return std::ranges::count(names, x.code) > 0;
-    });
-    if (left.empty())
-      return caf::anon_send(node->bridges.services.get(), order);
-    json_writer out;
-    out.begin_object().field("error", join_list(left, "; ", [](auto& x) { return x.text; }));
-    write_obstacles(out, left);
-    complete(order.answer, {ec::config_conflict, out.end_object().take()});
-  };
-  with_verdict(c, link, answer, std::move(decide));
+  move_end end{c.env.context,
+               {take_over, link, c.asked_by(), answer},
+               link_as_administrator(c),
+               std::string(c.optional("waive"))};
+  with_verdict(c, link, answer, [end](auto& verdict, auto) { end.compare_resources(verdict); });
   return std::nullopt;
 }
 

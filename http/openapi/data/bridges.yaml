@@ -17,6 +17,11 @@ parameters:
     example: d41d8cd98f00b204e9800998ecf8427e
     description: The MD5 of the version that the other one should replace.
   dryRun: {type: boolean, default: false, description: Only shows what would change.}
+  includePrivate: {type: boolean, default: false, description: Also copies what is not known to be public in Nacos.}
+  password.compares:
+    type: string
+    format: password
+    description: The password of that user, with which `complete` compares prompts, skills and AgentSpecs.
   removalsId: {type: string, description: The value from a dry run. It confirms the removals that were shown.}
   removalsId.unused: {type: string, hidden: true, description: Has no effect in this call.}
   complete:
@@ -37,6 +42,9 @@ schemas:
       nacosStopped:
         type: boolean
         description: The move is finished, and no server of Nacos answers. Only in `getBridgeVerdict`.
+      hasAiResources:
+        type: boolean
+        description: Nacos has prompts, skills or AgentSpecs. Only in `getBridgeVerdict`.
       onlyInNacos:
         type: integer
         description: Instances that would disappear from nacre with the bridge. Only in `getBridgeVerdict`.
@@ -124,11 +132,12 @@ operations:
     parameters: [name!, username.admin, password, dryRun, removalsId]
   - routes:
       POST /nacre/admin/bridges/ai: copyBridgeAiResources
-    parameters: [name!, username.admin, password, removalsId.unused]
+    description: A dry run also returns the `obstacles` that would keep the move from finishing.
+    parameters: [name!, username.admin, password, dryRun, includePrivate, removalsId.unused]
   - routes:
       POST /nacre/admin/bridges/instances: takeOverBridgeInstances
     description: With `complete`, a refusal has status 409, an `error`, and all `obstacles` that were not waived.
-    parameters: [name!, complete, waive, node, removalsId.unused]
+    parameters: [name!, complete, waive, username.admin, password.compares, node, removalsId.unused]
   - routes:
       POST /nacre/admin/bridges/comparison: compareBridgeSides
     parameters: [name!, node]
