@@ -7,6 +7,9 @@
 namespace nacre::cli {
 
 void add_actors_command(command_table& table);
+void add_ai_list_commands(command_table& table);
+void add_ai_publish_command(command_table& table);
+void add_ai_release_commands(command_table& table);
 void add_audit_command(command_table& table);
 void add_bridge_control_commands(command_table& table);
 void add_bridge_users_command(command_table& table);

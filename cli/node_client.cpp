@@ -10,6 +10,7 @@
 #include "config/config_error.hpp"
 #include "config/join_list.hpp"
 #include "config/visible_text.hpp"
+#include "protocol/access/crypto.hpp"
 #include "protocol/configs/content_format.hpp"
 #include "protocol/phrases.hpp"
 #include "protocol/sites/site_state.hpp"
@@ -189,25 +190,43 @@ failure node_client::foreign_answer() const {
 
 std::string node_client::send(const std::string& method, const std::string& path,
                               const fields& parameters, const std::string& json) {
+  return send_to_any({.method = method, .target = path, .fields = parameters, .json = json});
+}
+
+std::string node_client::upload(const std::string& path, const fields& parameters,
+                                std::string_view file) {
+  auto boundary = hex_md5(file); // so the file doesn't contain it
+  auto body = "--" + boundary
+              + "\r\nContent-Disposition: form-data; name=\"file\"; filename=\"upload\"\r\n\r\n";
+  body.append(file).append("\r\n--").append(boundary).append("--\r\n");
+  return send_to_any({.method = "POST",
+                      .target = path,
+                      .fields = parameters,
+                      .headers = {{"Content-Type", "multipart/form-data; boundary=" + boundary}},
+                      .json = std::move(body)});
+}
+
+std::string node_client::send_to_any(const http_query& query) {
   for (auto tries_left = nodes_.size() - 1;; --tries_left)
     try {
-      return send_to_node(method, path, parameters, json);
+      return send_to_node(query);
     } catch (const unreachable&) {
       if (tries_left == 0)
         throw;
     } catch (const server_failure&) {
       give_up_node();
-      if (tries_left == 0 || !is_read(method, path, parameters))
+      if (tries_left == 0 || !is_read(query.method, query.target, query.fields))
         throw;
     }
 }
 
-std::string node_client::send_to_node(const std::string& method, const std::string& path,
-                                      const fields& parameters, const std::string& json) {
+std::string node_client::send_to_node(const http_query& query) {
+  const auto& method = query.method;
+  const auto& path = query.target;
   log_in();
-  auto answer = ask(method, path, parameters, json);
+  auto answer = ask(query);
   if (is_refusal(answer) && renew_login(answer))
-    answer = ask(method, path, parameters, json);
+    answer = ask(query);
   auto code = error_code(answer.body);
   if (answer.status == 200 && code == 0) {
     if (method != "GET" && !confirms_change(path, answer.body))
@@ -258,7 +277,8 @@ void node_client::log_in() {
   choose_node();
   if (node().user.empty() || !node().authorization.empty())
     return;
-  auto answer = ask("POST", login_path, {{"username", node().user}, {"password", node().password}});
+  auto answer =
+    ask({"POST", login_path, {}, {{"username", node().user}, {"password", node().password}}});
   json_answer text(answer.body);
   auto token = text.root()["accessToken"].string();
   if (answer.status != 200 || !token) {
@@ -275,10 +295,10 @@ std::string node_client::target_of(const std::string& path) {
   return path.starts_with("/nacre/") ? path : node().context_path + path;
 }
 
-http_answer node_client::ask(const std::string& method, const std::string& path,
-                             const fields& parameters, const std::string& json) {
-  http_query query{method, target_of(path), node().authorization, parameters};
-  query.json = json;
+http_answer node_client::ask(http_query query) {
+  bool changes_nothing = is_read(query.method, query.target, query.fields);
+  query.target = target_of(query.target);
+  query.authorization = node().authorization;
   auto answer = [&] {
     try {
       progress shown("waiting for " + name_);
@@ -290,7 +310,7 @@ http_answer node_client::ask(const std::string& method, const std::string& path,
                               && problem.find(" alert ") == problem.npos;
       auto hint = hint_for(node(), problem);
       give_up_node();
-      if (may_have_arrived && !is_read(method, path, parameters))
+      if (may_have_arrived && !changes_nothing)
         throw failure(name_ + " did not confirm the request: " + problem
                       + "; a write may still take effect" + hint);
       throw unreachable(name_ + " can't be reached: " + problem + hint);

@@ -35,6 +35,9 @@ public:
   std::string send(const std::string& method, const std::string& path,
                    const fields& parameters = {}, const std::string& json = {});
 
+  /// Posts a file like a browser's form.
+  std::string upload(const std::string& path, const fields& parameters, std::string_view file);
+
   void raise_timeout(std::chrono::milliseconds at_least) {
     timeout_ = std::max(timeout_, at_least);
   }
@@ -62,11 +65,11 @@ private:
   void give_up_node();
   /// @returns whether a refused request may succeed with the new login
   bool renew_login(const http_answer& refusal);
-  std::string send_to_node(const std::string& method, const std::string& path,
-                           const fields& parameters, const std::string& json);
+  std::string send_to_any(const http_query& query);
+  std::string send_to_node(const http_query& query);
   std::string target_of(const std::string& path);
-  http_answer ask(const std::string& method, const std::string& path, const fields& parameters,
-                  const std::string& json = {});
+  /// @param query with a path as its target, and without a login
+  http_answer ask(http_query query);
 
   /// The first one is in use.
   std::vector<server> nodes_;

@@ -57,7 +57,8 @@ struct http_query {
   std::vector<std::pair<std::string, std::string>> headers = {};
   /// The request fails if the response is longer, unless it goes to a file.
   std::uint64_t text_bytes_max = 256 * 1024 * 1024;
-  /// The body. With it, the parameters are in the target.
+  /// The body, which is JSON unless `headers` name a type. With it, the parameters are in the
+  /// target.
   std::string json = {};
 };
 

@@ -98,7 +98,8 @@ std::optional<reply> replace_biz_tags(http_call& c) {
 }
 
 std::optional<reply> remove_resource_draft(http_call& c) {
-  return edit_resource(c, [](ai::resource_change& x) {
+  return edit_resource(c, [digest = c.if_version()](ai::resource_change& x) {
+    x.require_draft(digest);
     x.remove_draft();
     return ok_json;
   });
@@ -109,7 +110,8 @@ std::optional<reply> remove_resource(http_call& c) {
     throw ai::error{400, result_code::parameter_validate_error,
                     "this call deletes all versions. To withdraw one, take it offline"};
   bool is_prompt = kind_of_call(c).kind == ai::resource_kind::prompt;
-  return edit_resource(c, [is_prompt](ai::resource_change& x) {
+  return edit_resource(c, [is_prompt, seen = c.if_version()](ai::resource_change& x) {
+    x.require_label(ai::latest_label, seen);
     x.remove();
     return is_prompt ? "true" : ok_json;
   });

@@ -70,6 +70,8 @@ struct resource_route {
 /// Adds these routes, and those that all kinds have.
 std::vector<api_call> resource_calls(ai::resource_kind kind, std::vector<resource_route> routes);
 
+api_call ai_leftovers_call();
+
 /// Answers with a page of the resources that the request searches for.
 reply list_resources(const http_call& c,
                      void (*write)(json_writer&, const http_call&, const ai::resource&));

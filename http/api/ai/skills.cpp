@@ -257,6 +257,7 @@ std::vector<api_call> skill_calls() {
      {http_method::get, "/v3/client/ai/skills/search", main_api, search_skills, api_style::result,
       needs_ai, cost::ai_registry, "Searches the skills that have an online version",
       call_details{.ai = all_ai_resources}}});
+  calls.push_back(ai_leftovers_call());
   return calls;
 }
 

@@ -102,5 +102,5 @@ operations:
       DELETE /v3/admin/ai/agentspecs: deleteAgentSpecV3
       DELETE /v3/console/ai/agentspecs: deleteAgentSpecConsoleV3
     description: Refuses a request with a `version`.
-    parameters: [agentSpec, version.refused, ifVersion.unversioned]
+    parameters: [agentSpec, version.refused, ifVersion.removed]
     returns: ok

@@ -140,12 +140,12 @@ operations:
   - routes:
       DELETE /v3/admin/ai/prompt/draft: deletePromptDraftV3
       DELETE /v3/console/ai/prompt/draft: deletePromptDraftConsoleV3
-    parameters: [prompt, ifVersion.unversioned]
+    parameters: [prompt, ifVersion.removed]
     returns: ok
 
   - routes:
       DELETE /v3/admin/ai/prompt: deletePromptV3
       DELETE /v3/console/ai/prompt: deletePromptConsoleV3
     description: Refuses a request with a `version`.
-    parameters: [prompt, version.refused, ifVersion.unversioned]
+    parameters: [prompt, version.refused, ifVersion.removed]
     returns: {type: boolean, example: true}

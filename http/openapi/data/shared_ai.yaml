@@ -14,6 +14,11 @@ parameters:
       409. A namespace with a review requires it.
   digest.submitted: {type: string, description: Another name for `ifVersion`.}
   submission: [version.submitted, updateLatestLabel, ifVersion.submitted, digest.submitted]
+  ifVersion.removed:
+    type: string
+    description: >-
+      For a draft, its `digest`. For the whole resource, its latest version, or `none`. With another value, nothing
+      changes, and the status is 409.
   version.refused: {type: string, hidden: true, description: "Refused, because the call deletes all versions."}
   version.switched: {type: string, description: "The version to change. Without it, the call sets `enable`."}
   scope.switched:

@@ -9,6 +9,7 @@ parameters:
   tagsAll: {type: string, description: "Only skills with this tag. Repeat it for up to 32 tags."}
   file: {type: string, format: binary, description: "A ZIP archive with `SKILL.md`, at its top or in one folder."}
   targetVersion: {type: string, description: "The version, if the archive names none that is valid and unused."}
+  dryRun: {type: boolean, default: false, description: Only counts them.}
 
 operations:
   - routes:
@@ -122,5 +123,13 @@ operations:
       DELETE /v3/admin/ai/skills: deleteSkillV3
       DELETE /v3/console/ai/skills: deleteSkillConsoleV3
     description: Refuses a request with a `version`.
-    parameters: [skill, version.refused, ifVersion.unversioned]
+    parameters: [skill, version.refused, ifVersion.removed]
     returns: ok
+
+  - routes:
+      DELETE /nacre/admin/ai/leftovers: deleteAiLeftovers
+    description: >-
+      Covers all namespaces, and changes nothing in Nacos. The status is 409 while a bridge exists and a member runs
+      0.2.0.
+    parameters: [dryRun]
+    returns: {type: object, properties: {configurations: {type: integer}}, example: {configurations: 110}}
