@@ -70,7 +70,7 @@ add_test_groups(nacre_seed_tests seeds ${seed_tests})
 # Breaks the rules of Raft one by one. This needs a separate program, compiled with NACRE_BREAKABLE.
 file(GLOB raft_sources CONFIGURE_DEPENDS ../raft/*.cpp)
 add_executable(nacre_raft_mutations simulation/mutations/raft_mutations.cpp kit/raft_world.cpp
-                                    ../actors/store/replicated_import.cpp
+                                    ../actors/store/replaced_versions.cpp ../actors/store/replicated_import.cpp
                                     ../actors/store/replicated_release.cpp ../actors/store/replicated_sites.cpp
                                     ../actors/store/replicated_state.cpp ${raft_sources})
 target_link_libraries(nacre_raft_mutations PRIVATE nacre_protocol)
