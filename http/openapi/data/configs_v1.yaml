@@ -24,7 +24,7 @@ operations:
       `show=all` is empty if there is no such configuration. In searches and exports, `dataId` and `group` are
       filters and may be empty.
     parameters: [configKeyV1, tag, Vipserver-Tag, show, beta, search, pageNo, pageSize, configFilters, export, exportV2,
-                 ids.configExport]
+                 ids.configExport, withVersion.ignored]
     responses:
       "200":
         description: The content, or the answer of the selected call.

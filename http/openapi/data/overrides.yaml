@@ -11,6 +11,7 @@ parameters:
   reason.entry: {type: string, description: "With `part=offline`: the reason of the entry."}
   part.ignored: {type: string, hidden: true, description: Has no effect here.}
   part: {type: string, enum: [offline, online, weight, metadata], description: Removes only this part.}
+  release.ignored: {type: boolean, hidden: true, description: Has no effect here.}
   release:
     type: boolean
     default: false
@@ -132,7 +133,7 @@ operations:
     returns: {$ref: OverrideReport}
   - routes:
       DELETE /nacre/admin/overrides: removeOverrides
-    parameters: [target, preview, groupName.scope, part, reason.entry, ifVersion]
+    parameters: [target, preview, groupName.scope, part, reason.entry, ifVersion, release.ignored]
     returns: {$ref: OverrideReport}
   - routes:
       POST /nacre/admin/overrides/undo: undoOverrides
