@@ -39,6 +39,8 @@ test("an MCP server and its tools are created, edited and deleted", async page =
   await tool.getByText("outlook").waitFor();
   await change(page, "Delete…", "Delete", {}, tool);
   await becomes(tools, []);
+  const deletion = page.waitForRequest(x => x.method() === "DELETE");
   await change(page, "Delete…", "Delete", { "All versions": true }, row);
+  assert.match((await deletion).url(), /mcpName=weather/);
   await becomes(read, undefined);
 });

@@ -110,8 +110,8 @@ export async function storeServer(
 
 /** @param version undefined deletes all versions */
 export async function deleteServer(old: StoredServer, version: string | undefined): Promise<void> {
-  const { namespaceId, id } = old.server;
-  await changeSeen("DELETE", mcpPath, { namespaceId, mcpId: id, version }, seenOf(old));
+  const { namespaceId, id: mcpId, name: mcpName } = old.server;
+  await changeSeen("DELETE", mcpPath, { namespaceId, mcpId, mcpName, version }, seenOf(old));
 }
 
 /** The tools, each as JSON. */
