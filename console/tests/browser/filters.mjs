@@ -126,3 +126,12 @@ test("filter: a service that was created in advance is no outage", async page =>
   assert.equal(await page.getByText("No healthy instances: prepared").count(), 0);
   for (const x of [prepared, emptied]) await remove("v3/admin/ns/service", x);
 });
+
+test("filter: an offset past the end shows the last page of configurations", async page => {
+  await open(page, `configurations?ns=${staging.id}&offset=5000`, "table");
+  await page
+    .locator(".pager")
+    .getByText(/–(\d+) of \1$/)
+    .waitFor();
+  assert.equal(await page.getByRole("link", { name: "create one" }).count(), 0);
+});

@@ -1,5 +1,5 @@
 /** All configurations of a namespace, with a search in their contents. */
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { useMe } from "../../api/me";
 import { get } from "../../api/node";
 import { namespaceOf, replaceQuery, to, toConfig, type Place } from "../../frame/place";
@@ -41,6 +41,13 @@ function useList(place: Place) {
     offset,
     limit: pageSize,
   });
+  // Deletions and old links can leave the offset past the end.
+  const found = known.answer?.found ?? 0;
+  const isPastEnd = found > 0 && offset >= found && known.answer?.configs.length === 0;
+  useEffect(() => {
+    const last = Math.floor((found - 1) / pageSize) * pageSize;
+    if (isPastEnd) replaceQuery({ offset: last ? String(last) : undefined });
+  }, [isPastEnd, found, offset]);
   const rows = useCalmRows(known.answer?.configs ?? [], rowName, known.question);
   return { known, rows, search, isFiltered: Object.keys(filter).length > 0, sort, offset };
 }
@@ -131,12 +138,14 @@ export function ConfigList({ place }: { place: Place }) {
               />
             </>
           ) : (
-            <Nothing
-              isFiltered={isFiltered}
-              search={search}
-              namespace={namespace}
-              canCreate={canCreate}
-            />
+            list.found === 0 && (
+              <Nothing
+                isFiltered={isFiltered}
+                search={search}
+                namespace={namespace}
+                canCreate={canCreate}
+              />
+            )
           )}
           <Selection keys={seen} onClear={() => choose(new Map())}>
             {list.found > rows.length && chosen.size < list.found && list.found <= selectedMax && (
