@@ -23,10 +23,11 @@ const ofBridges = [
   ["differences", "Nacos and nacre: 7", "7 处差异"],
   ["clients", "still use Nacos: 7", "7 个客户端"],
   ["clients-unknown", `${node} doesn't say who still uses it: cause`, `谁还在使用 ${node}`],
+  ["ai-not-compared", "nacre bridge ai copies them", "nacre bridge ai 会复制"],
   ["open", "not protected: cause", "未受保护：cause"],
   ["of-a-later-release", "text of the node", "text of the node"],
 ];
-const onlyAgainstStop = ["clients", "clients-unknown", "open"];
+const onlyAgainstStop = ["clients", "clients-unknown", "ai-not-compared", "open"];
 
 const ofDrains = [
   ["load-balancers", "Load balancers", "负载均衡器"],

@@ -77,6 +77,9 @@ const obstacleWords = () => ({
   differences: t("Differences between Nacos and nacre: {0}"),
   clients: t("Clients that still use Nacos: {0}"),
   "clients-unknown": t("{1} doesn't say who still uses it: {2}"),
+  "ai-not-compared": t(
+    "Nacos has prompts, skills or AgentSpecs. nacre bridge ai copies them, and nacre bridge finish compares them.",
+  ),
   open: t("Access is not protected: {2}"),
 });
 

@@ -180,6 +180,8 @@ export const operation: Readonly<Record<string, string>> = {
   "The move is finished, and Nacos doesn't answer.": "迁移已完成，Nacos 没有响应。",
   "Applications can't move yet.": "应用暂时还不能迁移。",
   "Keep Nacos running.": "请保持 Nacos 运行。",
+  "Nacos has prompts, skills or AgentSpecs. nacre bridge ai copies them, and nacre bridge finish compares them.":
+    "Nacos 中有 Prompt、Skill 或 AgentSpec。nacre bridge ai 会复制它们，nacre bridge finish 会进行比对。",
   "Nacos can be stopped.": "可以停止 Nacos。",
   "Nacos can be stopped after nacre bridge finish.": "执行 nacre bridge finish 后即可停止 Nacos。",
   "Paused. Synced data is kept.": "已暂停，所有副本保持不变。",
