@@ -311,7 +311,7 @@ read_export(std::vector<packed_file> files, std::vector<ignored_file> ignored) {
   config_archive_contents result{.configs = {}, .ignored = std::move(ignored)};
   std::optional<std::string> old_metadata, new_metadata;
   auto outer = outer_folders(files);
-  for (auto& [path, content] : files) {
+  for (auto& [path, content, is_uncertain] : files) {
     if (path.starts_with(outer))
       path.erase(0, outer.size());
     auto slash = path.find('/');
