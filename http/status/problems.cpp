@@ -122,8 +122,8 @@ private:
                   ? std::string("1 persistent instance fails its health check")
                   : std::to_string(count) + " persistent instances fail their health checks";
     std::string namespace_id = "NAMESPACE";
-    // Other users may not read every service.
-    if (!call_.caller || call_.caller->is_admin) {
+    // Other users may not read every service, and a peer may ask on their behalf.
+    if (call_.caller ? call_.caller->is_admin : !node_.access.table.is_enabled()) {
       auto views = node_.naming.directory.views_if(
         [](auto& x) { return x.kind == service_kind::persistent && x.unhealthy > 0; });
       auto first = std::ranges::min_element(views, {}, [](auto& x) {
