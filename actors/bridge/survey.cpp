@@ -37,12 +37,16 @@ void survey::ask_each(const nacos_query_for& query,
                       std::function<void(const std::vector<nacos_page>&)> done) {
   auto pages = std::make_shared<std::vector<nacos_page>>(order_.link.servers.size());
   auto left = std::make_shared<std::size_t>(pages->size());
-  for (std::size_t i = 0; i < pages->size(); ++i)
-    requests_.get(i, query, [=](const nacos_page& x) {
+  for (std::size_t i = 0; i < pages->size(); ++i) {
+    auto take = [=, this](const nacos_page& x) {
+      if (x.status == 0 && skips_silent_servers_)
+        silent_.emplace(i, x);
       (*pages)[i] = x;
       if (--*left == 0)
         done(*pages);
-    });
+    };
+    silent_.contains(i) ? take(silent_.at(i)) : requests_.get(i, query, take);
+  }
 }
 
 void survey::find_login(const std::function<void(nacos_login, const nacos_page&)>& done) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -72,12 +73,15 @@ protected:
   const node_context_ptr node_;
   const survey_nacos order_;
   nacos_requests requests_;
+  /// `ask_each` repeats the failure of a server that gave no answer, instead of waiting again.
+  bool skips_silent_servers_ = false;
 
 private:
   void send_next(std::size_t number);
 
   std::vector<replicated::command> changes_;
   sent_changes sent_;
+  std::map<std::size_t, nacos_page> silent_;
   std::function<void(const sent_changes&)> after_changes_;
 };
 

@@ -29,6 +29,7 @@ bool is_application(std::string_view id, const json_value& info) {
 class client_list final : public survey {
 public:
   explicit client_list(const start& x) : survey(x) {
+    skips_silent_servers_ = true; // commands and pages wait for this list
     read_members([this](const nacos_members& members) {
       members_ = members;
       ask_each(connections_query, [this](auto& connections) {
