@@ -2,7 +2,6 @@
 #include <set>
 
 #include "actors/bridge/copy_client.hpp"
-#include "actors/bridge/moved_instances.hpp"
 #include "actors/bridge/page_text.hpp"
 #include "actors/bridge/survey.hpp"
 
@@ -63,6 +62,23 @@ private:
     return found;
   }
 
+  /// The copies that no registration in nacre would replace.
+  std::size_t count_only_in_nacos() const {
+    std::size_t count = 0;
+    for (auto& view : node_->naming.directory.listed_views()) {
+      std::set<std::string> copies, own;
+      view->publications.for_each([&](const publication_ptr& x) {
+        const auto& client = x->lease->client;
+        if (!client.is_bridge() || is_copy_client(client, order_.link.name))
+          for (const auto& one : x->instances)
+            (client.is_bridge() ? copies : own).insert(one.metadata_id());
+      });
+      count += static_cast<std::size_t>(
+        std::ranges::count_if(copies, [&](auto& id) { return !own.contains(id); }));
+    }
+    return count;
+  }
+
   void report(const std::vector<nacos_page>& connections,
               const std::vector<nacos_page>& ids) const {
     auto& servers = order_.link.servers;
@@ -97,11 +113,7 @@ private:
     for (auto& [server, why] : missing)
       out.begin_object().field("server", server).field("why", why).end_object();
     write_texts(out.end_array(), "unnamedMembers", members_.unnamed);
-    std::size_t only_there = 0;
-    for_each_copy(*node_, order_.link.name, [&](const service_ref& service, const instance& x) {
-      only_there += registered_in_nacre(*node_, *service, x.metadata_id()) ? 0 : 1;
-    });
-    out.field("onlyInNacos", only_there);
+    out.field("onlyInNacos", count_only_in_nacos());
     out.field("reachable", std::ranges::any_of(connections, [](auto& x) { return x.status != 0; }));
     finish(out);
   }
