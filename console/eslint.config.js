@@ -18,7 +18,7 @@ const snapshots = pages([
 /** Exceptions for requests that read: downloads, and steps of an action, such as a rebase. */
 const actions = pages([
   "access/{lists.ts,namespaces.tsx}",
-  "ai/{mcp-server.ts,prompt-dialog.tsx,resources.ts}",
+  "ai/{mcp-server.ts,prompt-dialog.tsx,release-dialogs.tsx,resources.ts}",
   "all.tsx",
   "configurations/{list.tsx,rollouts.ts,transfer.ts,versions.ts}",
   "review/setting.tsx",

@@ -22,6 +22,9 @@ export interface ComparisonOptions {
 
 const diffConfig = { scanLimit: 1000, timeout: 300 };
 
+/** People can't see these characters, but a language model reads them. Emoji need the exception. */
+const invisible = /(?!\ufe0f)\p{Default_Ignorable_Code_Point}/u;
+
 const linesOf = (text: string): Text => Text.of(text.split("\n"));
 
 /** The number of lines that were added, removed or replaced. */
@@ -81,7 +84,7 @@ export function createComparison(options: ComparisonOptions): () => void {
     EditorView.editable.of(false),
     EditorView.lineWrapping,
     lineNumbers(),
-    highlightSpecialChars(),
+    highlightSpecialChars({ addSpecialChars: invisible }),
     languageOf(type),
     theme,
     look,

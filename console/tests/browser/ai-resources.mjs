@@ -41,6 +41,10 @@ test("prompts: one is created, gets a second version, and goes back", async page
   };
   await changes(page, read, publish, ["1.0.1", markup, "who"]);
   await showsText(page, "Hello {{who}}");
+  assert.equal(
+    (await ask(`${promptPath}/version`, { ...key, version: "1.0.1" })).data.status,
+    "offline",
+  );
   await ask(promptPath, key, { method: "DELETE" });
   await page.getByText("greeting doesn't exist in this namespace.").waitFor();
 });

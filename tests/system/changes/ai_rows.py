@@ -7,7 +7,7 @@ from tests.system.changes.table import Record, row
 
 AI = "/v3/console/ai"
 MCP = f"{AI}/mcp"
-FIRST, SECOND, THIRD = "0.0.1", "0.0.2", "0.0.3"
+FIRST, SECOND, THIRD, FOURTH = "0.0.1", "0.0.2", "0.0.3", "0.0.4"
 
 
 class NewPrompt(Record):
@@ -19,9 +19,23 @@ class NewPrompt(Record):
     def release(self, user, version):
         user.send("POST", self.path, **self.key, version=version, template=f"text {version}")
 
+    def add_draft(self, user, version, text):
+        user.send("POST", f"{self.path}/draft", **self.key, targetVersion=version, template=text)
+
+    def read(self, user, version):
+        return user.find(f"{self.path}/version", **self.key, version=version)
+
+    def text_in(self, answer):
+        return answer["template"]
+
     def state(self, user):
         found = user.find(self.path + ("/governance" if self.kind == PROMPT else ""), **self.key)
-        return found["labels"] if found else {}
+        if not found:
+            return {}
+        versions = found["versionDetails" if self.kind == PROMPT else "versions"]
+        draft = found["editingVersion"] and self.read(user, found["editingVersion"])
+        return found["labels"] | {"offline": " ".join(x["version"] for x in versions if x["status"] == "offline"),
+                                  "draft": draft and self.text_in(draft)}
 
 
 class Prompt(NewPrompt):
@@ -35,11 +49,20 @@ class Prompt(NewPrompt):
 class Skill(Prompt):
     kind = SKILLS
 
-    def release(self, user, version):
+    def archive(self, version, text):
         files = resources.skill(self.name, version) if self.kind == SKILLS else resources.agent_spec(self.name)
+        return resources.packed(files | {"text": text})
+
+    def add_draft(self, user, version, text):
         user.send("POST", f"{self.path}/upload", headers={"Content-Type": web.MULTIPART},
-                  body=web.multipart(file=resources.packed(files | {"version": version})))
+                  body=web.multipart(file=self.archive(version, text)))
+
+    def release(self, user, version):
+        self.add_draft(user, version, version)
         user.send("POST", f"{self.path}/submit", **self.key)
+
+    def text_in(self, answer):
+        return next(iter(answer["resource"].values()))["content"]
 
 
 class AgentSpec(Skill):
@@ -51,11 +74,33 @@ def a_move(x):
 
 
 def another_label(x):
-    x.colleague.send("PUT", f"{x.path}/labels", **x.key, labels=x.seen_by(x.colleague) | {"canary": THIRD})
+    x.colleague.send("PUT", f"{x.path}/labels", **x.key, labels={"stable": FIRST, "canary": THIRD})
 
 
 def a_release(x):
-    x.release(x.colleague, "0.0.4")
+    x.release(x.colleague, FOURTH)
+
+
+def my_draft(x):
+    x.add_draft(x.me, FOURTH, "mine")
+
+
+def a_draft(x):
+    x.add_draft(x.colleague, FOURTH, "theirs")
+
+
+def a_replaced_draft(x):
+    x.colleague.catch_up().send("DELETE", f"{x.path}/draft", **x.key)
+    a_draft(x)
+
+
+def rolled_back(state):
+    return {label: SECOND for label, x in state.items() if x == THIRD} | {"offline": THIRD}
+
+
+SUBMITTED = {"latest": FOURTH, "draft": None}
+# A node of 0.2.0 drops fields that the digest covers, so each of its changes is a conflict.
+WITH_DIGEST = {"needs": [my_draft], "conflicts": [a_replaced_draft], "keeps": [a_move], "after_upgrade": [a_move]}
 
 
 def label_rows(kind):
@@ -77,7 +122,20 @@ def label_rows(kind):
     yield row(kind, {"latest": SECOND}, conflicts=[a_release], keeps=[a_move])(make_latest)
 
 
-MORE_ROWS = [x for kind in (Prompt, Skill, AgentSpec) for x in label_rows(kind)]
+def release_rows(kind):
+    def roll_back(x):
+        return x.write("POST", f"{x.path}/offline", **x.key, version=THIRD, replacement=SECOND, ifVersion=THIRD)
+
+    def submit_draft(x):
+        return x.write("POST", f"{x.path}/submit", **x.key, ifVersion=x.read(x.me, FOURTH)["digest"])
+
+    for act in (roll_back, submit_draft):
+        act.__name__ += f"_of_{kind.kind}"
+    yield row(kind, rolled_back, conflicts=[a_release], keeps=[a_move, a_draft])(roll_back)
+    yield row(kind, SUBMITTED, **WITH_DIGEST)(submit_draft)
+
+
+MORE_ROWS = [x for kind in (Prompt, Skill, AgentSpec) for rows in (label_rows, release_rows) for x in rows(kind)]
 
 
 @row(NewPrompt, {"latest": "1.0.0"}, conflicts=[a_release])
@@ -88,6 +146,11 @@ def create_prompt(x):
 @row(Prompt, {"latest": "1.0.0"}, conflicts=[a_release], keeps=[a_move])
 def edit_prompt(x):
     return x.write("POST", x.path, **x.key, version="1.0.0", template="mine", ifVersion=THIRD)
+
+
+@row(Prompt, {"draft": "mine"}, conflicts=[a_draft], keeps=[a_move])
+def create_prompt_draft(x):
+    return x.write("POST", f"{x.path}/draft", **x.key, targetVersion="1.0.0", template="mine", ifVersion=THIRD)
 
 
 class Server(Record):

@@ -8,6 +8,8 @@ import threading
 from tests.harness.checks import wait_for
 from tests.system.changes.access_rows import (CONTENTS, REVIEWED, Namespace, NewUser, User, a_holder, a_note,
                                               a_permission, an_exemption, deleted_user, my_review)
+from tests.system.changes.ai_rows import (SECOND, SUBMITTED, WITH_DIGEST, Prompt, Skill, a_draft, a_move, a_release,
+                                          another_label, rolled_back)
 from tests.system.changes.configs import (ADMIN, GONE, GROUP, MINE, OLD, Config, NewConfig, a_beta, a_description,
                                           a_publish, a_second_version)
 from tests.system.changes.interruption import command
@@ -169,3 +171,48 @@ def nacre_weight(x):
 @row(Override, ONLINE, needs=[my_offline], keeps=[a_weight, a_maintenance], after_upgrade=[a_maintenance])
 def nacre_overrides_clear(x):
     return command(x, "overrides", x.name, "--clear", ADDRESS, "--reason", "deployment")
+
+
+def on_resource(x, verb, *words):
+    return command(x, "ai", verb, f"{'skill' if isinstance(x, Skill) else 'prompt'}/{x.name}", *words)
+
+
+@row(Prompt, {"latest": "1.0.0"}, conflicts=[a_release], keeps=[a_move, a_draft])
+def nacre_ai_publish(x):
+    return on_resource(x, "publish", file_with(x, "mine"), "--version", "1.0.0")
+
+
+@row(Prompt, {"draft": "mine"}, keeps=[a_move, a_release])
+def nacre_ai_publish_draft(x):
+    """It replaces nothing, because the node refuses a second draft."""
+    return on_resource(x, "publish", file_with(x, "mine"), "--version", "1.0.0", "--draft")
+
+
+@row(Skill, {"latest": "1.0.0"}, keeps=[a_move, a_draft])
+def nacre_ai_publish_skill(x):
+    return on_resource(x, "publish", file_with(x, x.archive("1.0.0", "mine"), "skill.zip"))
+
+
+@row(Skill, SUBMITTED, **WITH_DIGEST)
+def nacre_ai_submit(x):
+    return on_resource(x, "submit")
+
+
+@row(Prompt, {"stable": SECOND}, conflicts=[a_move], keeps=[another_label, a_release])
+def nacre_ai_label(x):
+    return on_resource(x, "label", "stable", SECOND)
+
+
+@row(Prompt, rolled_back, conflicts=[a_release], keeps=[a_move, a_draft])
+def nacre_ai_rollback(x):
+    return on_resource(x, "rollback")
+
+
+@row(Skill, {"draft": None}, **WITH_DIGEST)
+def nacre_ai_remove_draft(x):
+    return on_resource(x, "remove", "--draft")
+
+
+@row(Prompt, dict.fromkeys, conflicts=[a_release])
+def nacre_ai_remove(x):
+    return on_resource(x, "remove")

@@ -32,7 +32,9 @@ CALLS = {
     "ai/mcp-server.ts POST mcpPath": "the node refuses a name that exists",
     "ai/mcp-server.ts PUT mcpPath": ["edit_mcp_server"],
     "ai/mcp-server.ts DELETE mcpPath": ["delete_mcp_server"],
-    "ai/prompt-dialog.tsx POST callOf(prompt, )": ["create_prompt", "edit_prompt"],
+    "ai/prompt-dialog.tsx POST callOf(prompt, call)": ["create_prompt", "edit_prompt", "create_prompt_draft"],
+    "ai/release-dialogs.tsx POST callOf(of.kind, /submit)": [f"submit_draft_of_{x}" for x in NAME],
+    "ai/resources.ts POST callOf(x.kind, /offline)": [f"roll_back_of_{x}" for x in NAME],
     "ai/resources.ts POST callOf(x.kind, /publish)": [f"make_latest_of_{x}" for x in NAME],
     "ai/resources.ts version ? PUT : DELETE callOf(x.kind, /label)":
         [f"{verb}_label_of_{x}" for verb in ("move", "remove") for x in NAME],

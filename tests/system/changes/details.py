@@ -99,6 +99,16 @@ def test_a_promotion_publishes_the_details_and_can_be_undone(site):
         check_formal(x, content, promoted, "after a promotion of the returned version")
 
 
+def test_a_rollback_of_the_details_of_a_beta_version_keeps_its_clients(site):
+    x = Config(site)
+    x.change("POST", "/publish", content=GRAY, betaIps=BETA_IPS, desc="first", ifVersion="none")
+    number = x.me.send("POST", f"{ADMIN}/publish", **x.key, content=GRAY, betaIps=BETA_IPS, desc="second",
+                       ifVersion=x.row(x.me)["gray"][0]["version"]).json["change"]
+    x.me.send("POST", f"{ADMIN}/rollback", **x.key, nid=number)
+    [gray] = x.me.get(ADMIN, key=x.data_id, namespaceId=x.name)["grayVersions"]
+    check_equal(gray["details"]["desc"], "first", "the description")
+
+
 def test_a_promotion_needs_both_versions(site):
     x = Config(site)
     my_beta(x)

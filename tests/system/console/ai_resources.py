@@ -1,5 +1,6 @@
 """A prompt, a skill and an AgentSpec for the pages of the AI registry."""
 
+import base64
 import json
 
 from tests.harness.sample import mall
@@ -24,6 +25,19 @@ def skill_archive(version):
     header = f"name: {SKILL}\ndescription: Extracts text from PDF files. {mall.STRANGE}\nversion: {version}"
     text = f"---\n{header}\n---\n# PDF tools\n\nRun scripts/extract.py with the path of the file.\n\n{MARKUP}\n"
     return resources.packed({"SKILL.md": text.encode(), **SKILL_FILES})
+
+
+def archives():
+    """Versions of the skill `sorter` that the browser's tests upload, in base64."""
+
+    def archive(version, files):
+        return base64.b64encode(resources.packed(resources.skill("sorter", version, files))).decode()
+
+    first = {"same.txt": b"same\n", "gone.txt": b"obsolete\n", "run.py": b"print(1)\n", "logo.png": b"\x89PNG\0"}
+    draft = {"same.txt": b"same\n", "run.py": "print(2)\U000e0041\n".encode(), "logo.png": b"\x89PNG\0\0",
+             "__init__.py": b"", "page.html": MARKUP.encode()}
+    many = {f"many/{100 + x}.txt": f"text {100 + x}".encode() for x in range(30)}
+    return {"first": archive("1.0.0", first), "draft": archive("2.0.0", draft), "many": archive("2.0.0", first | many)}
 
 
 def add_to(site):

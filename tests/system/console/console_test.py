@@ -28,11 +28,11 @@ SERVICES = 100_000
 SDKS = 24
 SHORT = ("page ", "an instance is taken offline", "a change is published to all clients",
          "syntax: a refusing namespace", "rollout: it reaches", "actors: those in trouble", "reference: a call",
-         "skills: files", "charts: ", "administrator: ")
+         "skills: files", "release: a draft shows", "charts: ", "administrator: ")
 CHANGES = ("instances", "services", "configurations", "syntax", "rollouts")
 ADMINS_CHANGES = ("cluster", "bridges")
-DAILY_USE = ("colleagues", "conflicts", "rivals", "ai", "ai-resources", "review", "access", "rights", "doubts",
-             "filters", "obstacles", "reference", "config-versions", "comparisons")
+DAILY_USE = ("colleagues", "conflicts", "rivals", "ai", "ai-resources", "ai-releases", "review", "access",
+             "rights", "doubts", "filters", "obstacles", "reference", "config-versions", "comparisons")
 
 
 def start_site(nodes, has_logins, more_services=0, settings=()):
@@ -86,7 +86,7 @@ def test(run):
         passed = browse_all(run)
     else:
         parts = ["visits", "host-names", "sites", "instances", "configurations", "syntax", "rollouts", "actors",
-                 "charts", "ai-resources", "reference", "administrator"]
+                 "charts", "ai-resources", "ai-releases", "reference", "administrator"]
         passed = browse(run, start_single(run), parts, run.options.texts or SHORT)
     PROCESSES.kill_all()
     passed &= company_users.browse(run, run.options.texts)

@@ -5,7 +5,7 @@ import signal
 
 from tests.harness.checks import check
 from tests.harness.sample.site import ADMIN
-from tests.system.console import browser
+from tests.system.console import ai_resources, browser
 from tests.system.console.names import names_of
 from tests.system.openapi.guide import tour_calls
 
@@ -35,6 +35,7 @@ def browse(run, site, parts, texts=(), **more):
         "passwords": site.passwords,
         "credential": site.nodes[0].credential(),
         "sample": names_of(site.sample),
+        "archives": ai_resources.archives(),
         "tour": tour_calls(),
         **more,
     }

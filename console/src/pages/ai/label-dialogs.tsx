@@ -17,12 +17,40 @@ interface Props {
   resource: Resource;
 }
 
-const useLabels = ({ of, resource }: Props) =>
+export const useLabels = ({ of, resource }: Props) =>
   useBase(
     resource,
     () => readResource(of),
     x => [...x.labels],
   );
+
+export const VersionField = (x: {
+  label: string;
+  all: string[];
+  value: string | undefined;
+  onChange: (version: string) => void;
+}) => (
+  <label class="wide">
+    {x.label}
+    <select class="field" value={x.value} onChange={e => x.onChange(e.currentTarget.value)}>
+      {x.all.map(version => (
+        <option key={version}>{version}</option>
+      ))}
+    </select>
+  </label>
+);
+
+/** What changes for clients when this version becomes the latest. */
+export const LatestEffect = ({ of: x, version }: { of: Resource; version: string }) =>
+  x.isEnabled && x.latest ? (
+    <p class="effect">
+      {sentence(
+        "Clients that ask for no version or label will get {0} instead of {1}.",
+        version,
+        x.latest,
+      )}
+    </p>
+  ) : null;
 
 /** @param label undefined adds one */
 export function LabelDialog(props: Props & { label?: string }) {
@@ -61,14 +89,7 @@ export function LabelDialog(props: Props & { label?: string }) {
           isRequired
         />
       )}
-      <label class="wide">
-        {t("Version")}
-        <select class="field" value={version} onChange={e => choose(e.currentTarget.value)}>
-          {online.map(x => (
-            <option key={x}>{x}</option>
-          ))}
-        </select>
-      </label>
+      <VersionField label={t("Version")} all={online} value={version} onChange={choose} />
       {from && version !== from && (
         <p class="effect">
           {sentence(

@@ -1,27 +1,29 @@
-/** Publishes the first or the next version of a prompt. */
+/** Publishes the first or the next version of a prompt. Under a review, it creates a draft. */
 import { useState } from "preact/hooks";
 import { pathOf, send } from "../../api/node";
 import { changeSeen } from "../../api/unchanged";
 import { readUnsaved, writeUnsaved } from "../../api/unsaved";
 import { readJson } from "../../editor/formats/json";
 import { go, readPlace } from "../../frame/place";
-import { LinkButton } from "../../parts/basics";
+import { Command, LinkButton, optionsFor, quoted } from "../../parts/basics";
 import { Ask, say } from "../../parts/dialog";
 import { CodeField, TextField } from "../../parts/fields";
 import { namespaceName } from "../../parts/namespace";
 import { useBase, useTyped } from "../../parts/rebase";
 import { sentence, t } from "../../words/language";
 import { indented, membersOf } from "./exact-json";
+import { LatestEffect } from "./label-dialogs";
 import {
   callOf,
   fieldsOf,
   latestLabel,
-  moveLabel,
   readResource,
+  rollBack,
   toResource,
   type Resource,
   type ResourceName,
 } from "./resources";
+import { useNeedsDraft } from "./rights";
 
 /** The version that a new one starts from. */
 interface Start {
@@ -32,20 +34,27 @@ interface Start {
   variables: string;
 }
 
+export async function readPrompt(of: ResourceName, version: string) {
+  const answer = await send("GET", pathOf(callOf("prompt", "/version"), fieldsOf(of, { version })));
+  const {
+    template = '""',
+    variables = "null",
+    digest,
+  } = membersOf(membersOf(await answer.text()).data);
+  return {
+    template: JSON.parse(template) as string,
+    variables: variables === "null" ? "" : indented(variables),
+    digest: digest && (JSON.parse(digest) as string),
+  };
+}
+
 export async function readStart(
   of: ResourceName,
   resource: Resource,
   version: string | undefined,
 ): Promise<Start> {
   if (!version) return { resource, version, template: "", variables: "" };
-  const answer = await send("GET", pathOf(callOf("prompt", "/version"), fieldsOf(of, { version })));
-  const { template = '""', variables = "null" } = membersOf(membersOf(await answer.text()).data);
-  return {
-    resource,
-    version,
-    template: JSON.parse(template) as string,
-    variables: variables === "null" ? "" : indented(variables),
-  };
+  return { resource, version, ...(await readPrompt(of, version)) };
 }
 
 /** The node accepts 01.0.0 beside 1.0.0, but people would confuse them. */
@@ -106,33 +115,64 @@ export function PromptDialog({ namespace, start: first }: { namespace: string; s
       ? t("This version already exists.")
       : undefined;
   const complaint = complaintAboutVariables(variables);
+  const of: ResourceName = { kind: "prompt", namespace, name: known?.name ?? name.trim() };
+  const needsDraft = useNeedsDraft(of);
+  const otherDraft = needsDraft && known?.draft;
   const act = async () => {
-    const of: ResourceName = { kind: "prompt", namespace, name: known?.name ?? name.trim() };
     const before = known?.latest;
-    const fields = { version, template, variables: variables.trim(), description, commitMsg };
+    const fields = { template, variables: variables.trim(), description, commitMsg };
     const seen = { name: of.name, versions: [before] };
-    await changeSeen("POST", callOf("prompt", ""), fieldsOf(of, fields), seen);
+    const [call, parameter] = needsDraft ? ["/draft", "targetVersion"] : ["", "version"];
+    await changeSeen(
+      "POST",
+      callOf("prompt", call),
+      fieldsOf(of, { ...fields, [parameter]: version }),
+      seen,
+    );
     keep(undefined);
+    if (needsDraft)
+      return say(
+        sentence("Created the draft {0} of {1}. Another user must submit it.", version, of.name),
+      );
     if (readPlace(location.hash).query.has("version")) go(toResource(of));
     say(
       sentence("Published version {0} of {1}.", version, of.name),
-      before ? () => moveLabel(of, latestLabel, version, before) : undefined,
+      before ? () => rollBack(of, version, before) : undefined,
     );
   };
   return (
     <Ask
       title={
         known
-          ? sentence("Publish a version of {0}", known.name)
+          ? sentence(needsDraft ? "Create a draft of {0}" : "Publish a version of {0}", known.name)
           : sentence("Create a prompt in {0}", namespaceName(namespace))
       }
-      confirm={t("Publish")}
+      confirm={needsDraft ? t("Create draft") : t("Publish")}
       isWide
-      isReady={!!template.trim() && !versionComplaint && !complaint}
+      isReady={
+        !!template.trim() &&
+        !versionComplaint &&
+        !complaint &&
+        needsDraft !== undefined &&
+        !otherDraft
+      }
       rebase={rebase}
       taken={known ? undefined : t("A prompt with this name already exists.")}
       act={act}
     >
+      {otherDraft && (
+        <div class="stack">
+          <p class="warns">
+            {sentence(
+              "There is already the draft {0}. It must be submitted or deleted first.",
+              otherDraft,
+            )}
+          </p>
+          <Command
+            text={`nacre ai remove ${quoted(`prompt/${of.name}`)} --draft${optionsFor(namespace)}`}
+          />
+        </div>
+      )}
       <div class="halves">
         {!known && <TextField label={t("Name")} value={name} onChange={setName} isRequired />}
         <TextField
@@ -165,14 +205,14 @@ export function PromptDialog({ namespace, start: first }: { namespace: string; s
           <LinkButton onClick={() => keep(undefined)}>{t("Discard changes")}</LinkButton>
         </p>
       )}
-      {known?.isEnabled && known.latest && (
+      {needsDraft ? (
         <p class="effect">
-          {sentence(
-            "Clients that ask for no version or label will get {0} instead of {1}.",
-            version,
-            known.latest,
+          {t(
+            "This namespace requires reviews. No client gets this draft until another user submits it.",
           )}
         </p>
+      ) : (
+        known && <LatestEffect of={known} version={version} />
       )}
     </Ask>
   );

@@ -69,7 +69,9 @@ export function PromptContent({ of, version }: Props) {
 
 // --- files ---
 
-interface FilesAnswer {
+export interface FilesAnswer {
+  /** Only a draft has one. */
+  digest?: string;
   skillMd?: string;
   content?: string;
   /** `type` is the folder. */
@@ -79,14 +81,14 @@ interface FilesAnswer {
   >;
 }
 
-interface File {
+export interface File {
   path: string;
   /** Base64 if the file is binary. */
   content: string;
   isBinary: boolean;
 }
 
-function filesOf(x: FilesAnswer, mainFile: string): [File, ...File[]] {
+export function filesOf(x: FilesAnswer, mainFile: string): [File, ...File[]] {
   const others = Object.values(x.resource).map(y => ({
     path: y.type ? `${y.type}/${y.name}` : y.name,
     content: y.content,
@@ -95,7 +97,7 @@ function filesOf(x: FilesAnswer, mainFile: string): [File, ...File[]] {
   return [{ path: mainFile, content: x.skillMd ?? x.content ?? "", isBinary: false }, ...others];
 }
 
-const decodedSize = (base64: string) =>
+export const decodedSize = (base64: string) =>
   (base64.length / 4) * 3 - (base64.endsWith("==") ? 2 : base64.endsWith("=") ? 1 : 0);
 
 export function Files({ of, version, path }: Props & { path: string | null }) {

@@ -1,4 +1,5 @@
 /** Which version of a prompt, skill or AgentSpec do clients get, and what is in it? */
+import type { VNode } from "preact";
 import { useLive } from "../../api/live";
 import { useMe } from "../../api/me";
 import { go, to } from "../../frame/place";
@@ -7,10 +8,11 @@ import { Head, State, Tabs, Tag, Terminal, When } from "../../parts/basics";
 import { openDialog, say } from "../../parts/dialog";
 import { Table } from "../../parts/table";
 import { MissingPage, Waiting } from "../../parts/waiting";
-import { sentence, t } from "../../words/language";
+import { clock, phrase, sentence, t } from "../../words/language";
 import { curl } from "../services/curl";
 import { LabelDialog, RemoveLabelDialog } from "./label-dialogs";
 import { PromptDialog, readStart } from "./prompt-dialog";
+import { compareDraft, RollBackDialog, SubmitDialog } from "./release-dialogs";
 import { Files, PromptContent } from "./resource-content";
 import {
   callOf,
@@ -20,12 +22,13 @@ import {
   resourceKinds,
   resourceOf,
   toResource,
+  type OpenRequest,
   type Resource,
   type ResourceAnswer,
   type ResourceName,
   type Version,
 } from "./resources";
-import { mayChangeAi } from "./rights";
+import { mayChangeAi, useNeedsDraft } from "./rights";
 
 interface Props {
   of: ResourceName;
@@ -107,6 +110,10 @@ const Versions = ({ of, resource }: Props) => (
         cell: x => x.message && <span class="prose">{x.message}</span>,
       },
       { title: t("Author"), cell: x => x.author },
+      resource.versions.some(x => x.approvedBy) && {
+        title: t("Approved by"),
+        cell: x => x.approvedBy,
+      },
       { title: t("Time"), cell: x => <When at={x.changedAt} /> },
     ]}
   />
@@ -175,6 +182,59 @@ function whatClientsGet(x: Resource): string {
     : t("No version is online, so clients get none.");
 }
 
+function RequestLine({ of: { what, by, until } }: { of: OpenRequest }) {
+  if (until < Date.now()) return null;
+  const isDeletion = what === "delete it";
+  const version = /^put (.*) online$/.exec(what)?.[1];
+  return (
+    <p class="warns">
+      {phrase(
+        "{0} has asked to {1}. Another user can confirm that with {2} until {3}.",
+        by,
+        version
+          ? sentence("put {0} online", version)
+          : isDeletion
+            ? t("delete it")
+            : t("enable it"),
+        <code>{isDeletion ? "nacre ai remove" : "nacre ai online"}</code>,
+        clock(until),
+      )}
+    </p>
+  );
+}
+
+function Actions(props: Props & { shown: string | undefined }) {
+  const { of, resource, shown } = props;
+  const needsDraft = useNeedsDraft(of);
+  const openAfter = <T,>(read: Promise<T | undefined>, dialog: (x: T) => VNode) =>
+    void read.then(
+      x => x && openDialog(dialog(x)),
+      (failed: unknown) => say((failed as Error).message),
+    );
+  const submit = () => openAfter(compareDraft(of), x => <SubmitDialog of={of} first={x} />);
+  const publish = () =>
+    openAfter(readStart(of, resource, shown), x => (
+      <PromptDialog namespace={of.namespace} start={x} />
+    ));
+  return (
+    <>
+      {resource.versions.filter(x => x.status === "online").length > 1 && (
+        <Act onClick={() => openDialog(<RollBackDialog {...props} />)}>{t("Roll back…")}</Act>
+      )}
+      {of.kind === "prompt" && (
+        <Act {...(!resource.draft && { kind: "main" })} onClick={publish}>
+          {needsDraft ? t("Create draft…") : t("Publish version…")}
+        </Act>
+      )}
+      {resource.draft && (
+        <Act kind="main" onClick={submit}>
+          {t("Submit draft…")}
+        </Act>
+      )}
+    </>
+  );
+}
+
 export function ResourcePage({ of, query }: { of: ResourceName; query: URLSearchParams }) {
   const me = useMe();
   const known = useLive<ResourceAnswer>(detailsCallOf(of.kind), fieldsOf(of));
@@ -193,11 +253,6 @@ export function ResourcePage({ of, query }: { of: ResourceName; query: URLSearch
   const wanted = query.get("version") ?? resource.latest ?? versions[0]?.version;
   const shown = versions.find(x => x.version === wanted);
   const tab = ["versions", "labels"].find(x => x === query.get("tab")) ?? "content";
-  const publish = () =>
-    readStart(of, resource, shown?.version).then(
-      start => openDialog(<PromptDialog namespace={of.namespace} start={start} />),
-      (failed: unknown) => say((failed as Error).message),
-    );
   return (
     <>
       <Head
@@ -205,15 +260,13 @@ export function ResourcePage({ of, query }: { of: ResourceName; query: URLSearch
         title={of.name}
         answer={whatClientsGet(resource)}
         actions={
-          of.kind === "prompt" &&
           mayChangeAi(me, of.namespace, of.name) && (
-            <Act kind="main" onClick={() => void publish()}>
-              {t("Publish version…")}
-            </Act>
+            <Actions of={of} resource={resource} shown={shown?.version} />
           )
         }
       />
       {resource.description && <p class="soft prose">{resource.description}</p>}
+      {resource.request && <RequestLine of={resource.request} />}
       <Tabs
         tabs={[
           { id: "content", title: t("Content") },

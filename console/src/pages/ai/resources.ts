@@ -54,8 +54,17 @@ export interface Version {
   version: string;
   status: "draft" | "online" | "offline";
   author: string;
+  approvedBy: string | undefined;
   message: string;
   changedAt: number;
+}
+
+/** A change that waits until a second user asks for it too. */
+export interface OpenRequest {
+  /** `delete it`, `enable it` or `put VERSION online` */
+  what: string;
+  by: string;
+  until: number;
 }
 
 export interface Resource {
@@ -69,11 +78,13 @@ export interface Resource {
   labels: Map<string, string>;
   /** The newest one first. Empty in lists. */
   versions: Version[];
+  request: OpenRequest | undefined;
 }
 
-type VersionAnswer = Pick<Version, "version" | "status"> & { commitMsg: string | null } & (
-    { srcUser: string; gmtModified: number } | { author: string; updateTime: number }
-  );
+type VersionAnswer = Pick<Version, "version" | "status"> & {
+  commitMsg: string | null;
+  approvedBy?: string;
+} & ({ srcUser: string; gmtModified: number } | { author: string; updateTime: number });
 
 /** An item of a list, or the details. Prompts have other names for the same things. */
 export type ResourceAnswer = {
@@ -81,6 +92,7 @@ export type ResourceAnswer = {
   enable: boolean;
   editingVersion: string | null;
   labels: Record<string, string>;
+  request?: OpenRequest;
 } & (
   | { promptKey: string; versionDetails?: VersionAnswer[] }
   | { name: string; versions?: VersionAnswer[] }
@@ -89,7 +101,8 @@ export type ResourceAnswer = {
 function versionOf(x: VersionAnswer): Version {
   const [author, changedAt] =
     "srcUser" in x ? [x.srcUser, x.gmtModified] : [x.author, x.updateTime];
-  return { version: x.version, status: x.status, message: x.commitMsg ?? "", author, changedAt };
+  const { version, status, approvedBy } = x;
+  return { version, status, message: x.commitMsg ?? "", author, approvedBy, changedAt };
 }
 
 export function resourceOf(x: ResourceAnswer): Resource {
@@ -103,6 +116,7 @@ export function resourceOf(x: ResourceAnswer): Resource {
     draft: x.editingVersion ?? undefined,
     labels: new Map(Object.entries(x.labels)),
     versions: versions.map(versionOf),
+    request: x.request,
   };
 }
 
@@ -110,6 +124,12 @@ export const readResource = async (x: ResourceName): Promise<Resource> =>
   resourceOf(await getValue(detailsCallOf(x.kind), fieldsOf(x)));
 
 // --- labels ---
+
+/** Takes `bad` offline, and gives its labels to `good`. Fails if `bad` is no longer the latest. */
+export async function rollBack(x: ResourceName, bad: string, good: string): Promise<void> {
+  const fields = fieldsOf(x, { version: bad, replacement: good });
+  await changeSeen("POST", callOf(x.kind, "/offline"), fields, { name: x.name, versions: [bad] });
+}
 
 /**
  * Fails if the label no longer points to `from`.

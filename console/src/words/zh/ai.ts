@@ -95,4 +95,37 @@ export const ai = {
   "Enter a version such as 1.0.0.": "请输入形如 1.0.0 的版本号。",
   "Variables (JSON, optional)": "变量（JSON，可选）",
   "Enter a JSON array of objects.": "请输入由对象组成的 JSON 数组。",
+  "Roll back {0}?": "回滚 {0}？",
+  "Back to version": "回滚到版本",
+  "{0} goes offline, so no client can get it any more.": "{0} 将下线，客户端将无法再获得该版本。",
+  "These labels move to {0}:": "以下标签将移到 {0}：",
+  "{0} is offline, and {1} is the latest version.": "{0} 已下线，最新版本现在是 {1}。",
+  "Submit draft…": "提交草稿…",
+  "Submit and publish the draft of {0}?": "提交并发布 {0} 的草稿？",
+  "added|file": "新增",
+  "changed|file": "修改",
+  "removed|file": "删除",
+  "{0}: a binary file of {1}, whose content is not shown.":
+    "{0}：二进制文件，大小为 {1}，内容未显示。",
+  "It has the content of the latest version.": "其内容与最新版本相同。",
+  "{0} files differ, and only the first {1} are open. Select the others to see them.":
+    "{0} 个文件有差异，仅展开了前 {1} 个。点击其余文件即可查看。",
+  "You last changed this draft, so another user must submit it.":
+    "该草稿最后由您修改，须由其他用户提交。",
+  "The differences above are new. Read them again.": "上方的差异已更新，请重新查看。",
+  "Create draft": "创建草稿",
+  "Create draft…": "创建草稿…",
+  "Create a draft of {0}": "创建 {0} 的草稿",
+  "Created the draft {0} of {1}. Another user must submit it.":
+    "已创建 {1} 的草稿 {0}，须由其他用户提交。",
+  "This namespace requires reviews. No client gets this draft until another user submits it.":
+    "该命名空间需要审批。在其他用户提交之前，客户端不会获得该草稿。",
+  "There is already the draft {0}. It must be submitted or deleted first.":
+    "已有草稿 {0}，须先提交或删除。",
+  "Approved by": "批准人",
+  "{0} has asked to {1}. Another user can confirm that with {2} until {3}.":
+    "{0} 已申请{1}。其他用户可在 {3} 之前用 {2} 确认。",
+  "put {0} online": "上线版本 {0}",
+  "delete it": "删除",
+  "enable it": "启用",
 };
