@@ -8,6 +8,7 @@ import re
 import threading
 import time
 
+from tests.harness import web
 from tests.harness.ports import PORTS
 
 GRPC_OFFSET = 1000
@@ -44,6 +45,8 @@ class Proxy:
         self.hits = []
         self.answered_bytes = 0
         self.fault = Fault()
+        self.server_address = f"{host}:{server_port}"
+        self.edit, self.edited_path = None, ""
         self.changed = asyncio.Event()
         self.connections = set()
         self.loop = asyncio.new_event_loop()
@@ -70,6 +73,10 @@ class Proxy:
     def answer(self, body_of, path):
         """Answers such requests with status 200, and the bytes that the function returns for their target."""
         self.call(self.switch(Fault(status=200, path=path, body_of=body_of)))
+
+    def rewrite(self, edit, path):
+        """Successful answers to such GET requests get the body `edit(target, body)`. Faults don't end this."""
+        self.edited_path, self.edit = path, edit
 
     def restore(self):
         """Ends the fault. All that was held back passes immediately."""
@@ -169,12 +176,21 @@ class Connection:
         if is_hit:
             self.proxy.hits.append(self.target)
         if is_hit and fault.status:
-            return await self.refuse(head, fault.status, fault.body_of(self.target) if fault.body_of else b"")
+            return await self.answer(head, fault.status, fault.body_of(self.target) if fault.body_of else b"")
+        if self.proxy.edit and head.startswith(b"GET ") and re.search(self.proxy.edited_path, self.target):
+            return await self.answer(head, *await asyncio.to_thread(self.rewritten, head))
         await self.send(head)
         async for piece in body_after(head, self.from_client):
             await self.send(piece)
 
-    async def refuse(self, head, status, body):
+    def rewritten(self, head):
+        """@returns status and body"""
+        lines = (x.partition(":") for x in head.decode("latin-1").strip().split("\r\n")[1:])
+        headers = {name: value.strip() for name, _, value in lines if name.lower() != "accept-encoding"}
+        status, body, _ = web.send(self.proxy.server_address, "GET", self.target, headers)
+        return status, self.proxy.edit(self.target, body) if status == 200 else body
+
+    async def answer(self, head, status, body):
         async for _ in body_after(head, self.from_client):
             pass
         start = b"HTTP/1.1 %d Refused\r\nContent-Length: %d\r\n\r\n" % (status, len(body))
