@@ -1,18 +1,23 @@
 """The prompts, skills and AgentSpecs of a node."""
 
 import io
+import itertools
 import json
+import re
 import urllib.parse
 import zipfile
 
 from tests.harness import web
-from tests.harness.checks import check_equal
+from tests.harness.checks import check, check_equal
+from tests.harness.nodes import CONFIGS, text_of
 from tests.system.ai.registry import data_of
 
 ADMIN, CLIENT = "/nacos/v3/admin/ai", "/nacos/v3/client/ai"
 PROMPT, SKILLS, SPECS = "prompt", "skills", "agentspecs"
 # The parameter with the name in the admin API.
 NAME = {PROMPT: "promptKey", SKILLS: "skillName", SPECS: "agentSpecName"}
+# The kind in commands and groups.
+WORD = {PROMPT: "prompt", SKILLS: "skill", SPECS: "agentspec"}
 
 
 def skill(name, version="1.0.0", files=()):
@@ -24,6 +29,12 @@ def skill(name, version="1.0.0", files=()):
 def agent_spec(name, files=()):
     manifest = {"description": "Reviews things", "worker": {"suggested_name": name}}
     return {"manifest.json": json.dumps(manifest).encode(), **dict(files)}
+
+
+def files_with(kind, name, version, text):
+    """A skill or an AgentSpec with this text in a file."""
+    files = {"notes.md": text.encode()}
+    return skill(name, version, files) if kind == SKILLS else agent_spec(name, files)
 
 
 def packed(files, folder=""):
@@ -73,6 +84,21 @@ def downloaded(node, name, **query):
     return unpacked(answer.body, f"{name}/")
 
 
+def served_text(node, kind, name, **query):
+    """All that a client gets, or the status of its refusal."""
+    answer = as_client(node, kind, name, **query)
+    return text_of(answer.body) if answer.status == 200 else str(answer.status)
+
+
+def as_served(node, kind, name):
+    """The states and labels, and what clients get for each."""
+    found, versions = details(node, kind, name), versions_of(node, kind, name)
+    choices = [{}, *({"version": x} for x in versions), *({"label": x} for x in sorted(found["labels"]))]
+    answers = [as_client(node, kind, name, **x) for x in choices]
+    return [found[x] for x in ("labels", "description", "bizTags", "enable")], list(versions.items()), [
+        (x.status, x.body) for x in answers]
+
+
 def details(node, kind, name):
     return node.get(f"{ADMIN}/{kind}{'/governance' if kind == PROMPT else ''}", **{NAME[kind]: name})["data"]
 
@@ -90,6 +116,22 @@ def names(node, kind):
 
 def configs(node):
     """The md5 of each configuration, by its group and data ID."""
-    page = node.get("/nacos/v3/admin/cs/config/list", pageNo=1, pageSize=500)["data"]
-    check_equal(len(page["pageItems"]), page["totalCount"], "configurations on the page")
-    return {(x["groupName"], x["dataId"]): x["md5"] for x in page["pageItems"]}
+    found = {}
+    for number in itertools.count(1):
+        page = node.get("/nacos/v3/admin/cs/config/list", pageNo=number, pageSize=500)["data"]
+        found |= {(x["groupName"], x["dataId"]): x["md5"] for x in page["pageItems"]}
+        if number >= page["pagesAvailable"]:
+            return found
+
+
+def edit_stored(node, group, data_id, old, new):
+    """Changes a text in a configuration."""
+    stored = node.request("GET", CONFIGS, dataId=data_id, group=group)[1]
+    edited, count = re.subn(old, new, stored)
+    check(count, f"{old} is missing in {stored[:500]}")
+    node.publish(data_id, edited, group=group)
+
+
+def forget_md5s(node, kind, name):
+    """Makes the list of versions like one of 0.2.0, which accepts any content."""
+    edit_stored(node, f"nacre-{WORD[kind]}", name, r',"md5":"\w*"', "")

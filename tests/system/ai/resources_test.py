@@ -2,12 +2,13 @@
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.program import main
-from tests.system.ai import kept_resources, uploads
+from tests.system.ai import kept_resources, operated, reviewed, uploads
 from tests.system.ai.registry import play
 
 
 def test(run):
-    run_cases(cases_of(uploads, kept_resources, names=run.options.names), lambda case: play(run, case))
+    modules = (uploads, kept_resources, operated, reviewed)
+    run_cases(cases_of(*modules, names=run.options.names), lambda case: play(run, case))
 
 
 if __name__ == "__main__":

@@ -21,6 +21,8 @@ MIB = 1 << 20
 UNREADABLE, INVALID = 100004, 20002
 # In GBK, the second byte of 淺 is a backslash.
 FILES = skill("pdf-tools", files={"参考/淺 说明.md": "你好\r\n".encode(), "run.sh": b"true\n", ".env.sample": b"A=1\n"})
+# A name in GBK with such a rare character is only certain if the skill mentions it.
+FILES["SKILL.md"] += "Read 参考/淺 说明.md.\n".encode()
 
 # --- real archives ---
 
@@ -86,6 +88,19 @@ def test_archives_of_git(run):
     check_arrives(run, *(git("archive", "--format=zip", f"--prefix={x}", "HEAD") for x in ("", "pdf-tools-main/")))
 
 
+def test_the_shallowest_main_file_counts_at_any_depth(run):
+    files = FILES | {"examples/other/SKILL.md": skill("other")["SKILL.md"]}
+    check_arrives(run, packed(files, "repository/skills/pdf/"), files=files)
+
+
+def test_a_download_that_ends_with_small_archives_can_be_uploaded(run):
+    node = started(run)
+    files = skill("a", files={f"templates/{x}.xlsx": packed({"sheet.xml": b"%d" % x}) for x in range(8)})
+    release(node, SKILLS, packed(files))
+    release(node, SKILLS, resources.as_client(node, SKILLS, "a").body, namespaceId="other")
+    check_equal(downloaded(node, "a", namespaceId="other"), files, "the files")
+
+
 # --- limits and paths ---
 
 
@@ -127,12 +142,58 @@ def test_ambiguous_and_broken_archives_are_refused(run):
         check_refused(node, lambda: upload(node, SKILLS, data), "", UNREADABLE)
 
 
+def test_a_symbolic_link_is_refused(run):
+    node, file = started(run), io.BytesIO(packed(skill("a")))
+    link = zipfile.ZipInfo("shared.md")
+    link.create_system, link.external_attr = 3, (stat.S_IFLNK | 0o777) << 16
+    with zipfile.ZipFile(file, "a") as archive:
+        archive.writestr(link, "SKILL.md")
+    for reason in ("shared.md", "symbolic link"):
+        check_refused(node, lambda: upload(node, SKILLS, file.getvalue()), reason, UNREADABLE)
+
+
+def test_a_name_with_an_uncertain_encoding_is_refused(run):
+    node = started(run)
+    for path, encoding in (("Übersicht.md", "cp850"), ("説明.md", "cp932"), ("淺.md", "gbk"), ("範例.md", "cp950"),
+                           ("說明.md", "cp950"), ("參考.md", "cp950")):
+        archive = entries(skill("a", files={path: b"x"}), encoding, system=0)
+        check_refused(node, lambda: upload(node, SKILLS, archive), "UTF-8", UNREADABLE)
+    common = skill("a", files={"参考/说明.md": b"x"})
+    release(node, SKILLS, entries(common, "gbk", system=0))
+    check_equal(downloaded(node, "a"), common, "names with common Chinese characters")
+
+
+def test_what_clients_would_misread_is_refused(run):
+    node, main = started(run), skill("a")["SKILL.md"].decode()
+    for files, reason in (
+        ({"SKILL.md": main.replace("things", "表格").encode("gbk")}, "not UTF-8"),
+        ({"SKILL.md": main.replace("things", "résumés").encode("cp1252")}, "not UTF-8"),
+        ({"SKILL.md": main.encode("utf-16")}, "not UTF-8"),
+        (skill("a", files={"skill.md": b"x"}), "differ only in case"),
+        (skill("a--b"), "single hyphens"),
+        ({f"skills/{x}/SKILL.md": skill(x)["SKILL.md"] for x in "ab"}, "needs one SKILL.md"),
+    ):
+        check_refused(node, lambda: upload(node, SKILLS, packed(files)), reason, code=None)
+
+
+def test_a_version_is_completed_or_refused_but_never_replaced(run):
+    node = started(run)
+    for written, wanted in (('"1.0"', "1.0.0"), ("1.1", "1.1.0"), ("1.10", "1.10.0"), ("2", "2.0.0")):
+        check_equal(release(node, SKILLS, packed(skill("a", written))), wanted, f"the version for {written}")
+    in_metadata = skill("a", "X")["SKILL.md"].replace(b"version: X", b'metadata:\n  version: "3.1"')
+    check_equal(release(node, SKILLS, packed({"SKILL.md": in_metadata})), "3.1.0", "the version in the metadata")
+    check_equal(release(node, SKILLS, packed(skill("a", "")), targetVersion="4.1"), "4.1.0", "the target version")
+    for version in ("v1.2.0", "1.0.0+b5"):
+        check_refused(node, lambda: upload(node, SKILLS, packed(skill("a", version))), f"{version} is invalid")
+
+
 def test_paths_are_checked_again_in_a_download(run):
     """Anybody who may publish configurations can write a version."""
     node = started(run)
     release(node, SKILLS, packed(skill("a", files={"inside": b"x"})))
-    stored = node.request("GET", CONFIGS, dataId="a:1.0.0", group="nacre-skill-version")[1]
-    node.publish("a:1.0.0", stored.replace("inside", "../../outside"), group="nacre-skill-version")
+    resources.edit_stored(node, "nacre-skill-version", "a:1.0.0", "inside", "../../outside")
+    check_equal(resources.as_client(node, SKILLS, "a").status, 503, "the status while the list names another content")
+    resources.forget_md5s(node, SKILLS, "a")
     answer = resources.as_client(node, SKILLS, "a")
     check(answer.status == 500 and b"no valid files" in answer.body, f"{answer.status} {answer.body[:200]}")
 
@@ -194,7 +255,68 @@ def test_only_the_owner_may_change_unpacked_files(run):
         check_equal(set(modes(node.send("GET", target)).values()), {"-rw-r--r--"}, f"the modes in {target}")
 
 
+# --- lists ---
+
+
+def test_the_search_has_the_description_of_the_version_that_clients_get(run):
+    node = started(run)
+
+    def described(version, text):
+        return packed({"SKILL.md": skill("a", version)["SKILL.md"].replace(b"Does things", text.encode())})
+
+    def check_finds_only_the_first(when):
+        for query, wanted in (("", ["First"]), ("first", ["First"]), ("second", [])):
+            items = node.get(f"{resources.CLIENT}/skills/search", query=query)["data"]["pageItems"]
+            check_equal([x["description"] for x in items], wanted, f"the search for '{query}' {when}")
+
+    release(node, SKILLS, described("1.0.0", "First"))
+    data_of(upload(node, SKILLS, described("2.0.0", "Second")))
+    check_finds_only_the_first("beside a draft")
+    data_of(change(node, "DELETE", SKILLS, "/draft", "a"))
+    check_finds_only_the_first("after a deleted draft")
+    release(node, SKILLS, described("2.0.0", "Second"))
+    data_of(change(node, "POST", SKILLS, "/offline", "a", version="2.0.0"))
+    check_finds_only_the_first("beside an offline version")
+
+
+def test_none_is_private_or_has_an_owner(run):
+    node = started(run)
+    for kind in (SKILLS, SPECS):
+        release(node, kind, packed(resources.files_with(kind, "a", "1.0.0", "text")))
+        for query, count in (({"scope": "PUBLIC"}, 1), ({"scope": "PRIVATE"}, 0), ({"owner": "ann"}, 0)):
+            page = node.get(f"{resources.ADMIN}/{kind}/list", pageNo=1, pageSize=10, **query)["data"]
+            check_equal((page["totalCount"], len(page["pageItems"])), (count, count), f"{kind} with {query}")
+
+
 # --- who may change something ---
+
+
+def test_a_permission_for_services_or_configurations_covers_no_name(run):
+    node = started(run, AUTH_ON)
+    admin = create_admin(node)
+    for part, status in (("naming", 403), ("config", 403), ("ai", 200)):
+        node.token = add_user(node, admin, part, (f"public:*:{part}/*", "rw"))
+        name = "x:config/y" if part == "config" else "x:naming/y"
+        answers = [change(node, "POST", PROMPT, "", name, version="1.0.0", template="text"),
+                   upload(node, SPECS, packed(resources.agent_spec(name)))]
+        check_equal([x[0] for x in answers], [status] * 2, f"the statuses with {part}/*")
+        node.token = ""
+
+
+def test_the_status_warns_that_downloads_need_a_login(run):
+    for variables, settings, warns in (
+        ({"NACOS_AUTH_ALLOW_ANONYMOUS_AI_ENABLED": "true"}, [AUTH_ON], True),
+        ({}, [AUTH_ON, "nacos.plugin.auth.nacos.anonymous.ai.enabled=true"], True),
+        ({}, [AUTH_ON, "nacos.core.auth.nacos.anonymous.ai.enabled=false"], False),
+    ):
+        node = run.node()
+        node.environment = variables
+        node.start(settings=settings)
+        check_equal(resources.as_client(node, SKILLS, "a").status, 403, "the status without a login")
+        node.token = create_admin(node)
+        check_equal("anonymous-ai-ignored" in node.problem_names(), warns, f"the warning with {variables} {settings}")
+    node = started(run, "nacos.core.auth.nacos.anonymous.ai.enabled=true")
+    check("anonymous-ai-ignored" not in node.problem_names(), "a warning without authentication")
 
 
 def test_the_name_in_the_archive_needs_the_permission(run):
@@ -217,29 +339,6 @@ def test_the_name_in_the_archive_needs_the_permission(run):
             check_refused(node, lambda: as_user("", kind, own, api), "", None, 403)
             check_equal(as_user(writer, kind, own, api, namespaceId="other")[0], 403, "status in another namespace")
             check_equal(data_of(as_user(writer, kind, own, api, overwrite="true")), "a", "the name")
-
-
-def test_a_namespace_with_a_review_refuses_changes(run):
-    node = started(run, AUTH_ON)
-    node.token = create_admin(node)
-    release(node, SKILLS, packed(skill("a")))
-    data_of(upload(node, SKILLS, packed(skill("a", "2.0.0"))))
-    resources.release_prompt(node, "a", "1.0.0", "One")
-    check_equal(node.request("PUT", "/nacre/admin/review", namespaceId="public")[0], 200, "status of the review")
-    for ask in (
-        lambda: upload(node, SKILLS, packed(skill("a", "2.0.0", {"x": b"x"})), overwrite="true"),
-        lambda: upload(node, SPECS, packed(resources.agent_spec("a"))),
-        lambda: change(node, "POST", SKILLS, "/submit", "a"),
-        lambda: change(node, "POST", SKILLS, "/force-publish", "a", version="2.0.0"),
-        lambda: change(node, "POST", SKILLS, "/offline", "a"),
-        lambda: change(node, "PUT", SKILLS, "/labels", "a", labels='{"stable":"1.0.0"}'),
-        lambda: change(node, "DELETE", SKILLS, "/draft", "a"),
-        lambda: change(node, "DELETE", SKILLS, "", "a"),
-        lambda: change(node, "POST", PROMPT, "", "a", version="2.0.0", template="Two"),
-        lambda: change(node, "DELETE", PROMPT, "", "a"),
-    ):
-        check_refused(node, ask, "review", None, 403)
-    check_equal(downloaded(node, "a"), skill("a"), "the skill")
 
 
 def test_the_audit_log_names_what_was_uploaded(run):
