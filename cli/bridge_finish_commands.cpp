@@ -25,9 +25,11 @@ using namespace std::chrono_literals;
 std::pair<bridge_reports, bool> compare_again(call& c) {
   // Longer than the bridge waits before it removes something.
   constexpr auto timeout = 150s;
+  constexpr auto timeout_with_problem = 20s;
   pause(2s); // the lists of Nacos show a change only some time after its confirmation
   auto start = std::chrono::steady_clock::now();
   post_to_each_node(c, "/comparison");
+  bool is_compared = false;
   auto has_ended = [&](const bridge_reports& reports, auto asked) {
     const auto& x = reports.joined;
     auto is_fresh = [&](const json_value& age) {
@@ -36,13 +38,15 @@ std::pair<bridge_reports, bool> compare_again(call& c) {
     bool has_instances = std::ranges::any_of(reports.parts, [&](auto& part) {
       return is_fresh(part["services"]["comparison"]["ageMs"]) && integer(x["unconfirmed"]) == 0;
     });
-    // A problem of configurations can be waived, and must not hide a difference of instances.
-    return reports.has("paused") || reports.has("services-problem")
-           || (has_instances
-               && (reports.has("configs-problem")
-                   || (is_fresh(x["ageMs"]) && integer(x["waiting"]) == 0)));
+    bool lacks_services = reports.has("services-problem");
+    is_compared = is_fresh(x["configurationsAgeMs"])
+                  && (lacks_services || (has_instances && integer(x["waiting"]) == 0));
+    // Some problems keep the comparison from ending. It then is an obstacle of its own.
+    return is_compared || reports.has("paused")
+           || (reports.has_problem() && asked > start + timeout_with_problem);
   };
-  return await_state(c, bridge_name(c), "comparing both sides", timeout, has_ended);
+  auto last = await_state(c, bridge_name(c), "comparing both sides", timeout, has_ended).first;
+  return {last, is_compared};
 }
 
 const std::string ai_not_compared = "ai-not-compared";
@@ -78,9 +82,12 @@ fields require_no_obstacles(call& c, bool is_compared) {
   };
   json_answer verdict(verdict_of(c, bridge_name(c)));
   auto login = login_to_compare(c, verdict.root());
-  for (auto& x : verdict.root()["obstacles"].elements())
+  bool is_known_as_not_compared = false;
+  for (auto& x : verdict.root()["obstacles"].elements()) {
+    is_known_as_not_compared = is_known_as_not_compared || x["code"].text() == "not-compared";
     if (login.empty() || x["code"].text() != ai_not_compared)
       add(x["code"].text(), obstacle_text(x));
+  }
   if (auto trial = login; !login.empty()) {
     trial.emplace_back("dryRun", "true");
     json_answer compared(c.node().send("POST", std::string(bridges_path) + "/ai", trial));
@@ -88,7 +95,7 @@ fields require_no_obstacles(call& c, bool is_compared) {
       add(x["code"].text(), obstacle_text(x));
     c.out << lines_of_texts(compared.root()["unreleased"], "stays behind: ");
   }
-  if (!is_compared)
+  if (!is_compared && !is_known_as_not_compared)
     add("not-compared", "not-compared: the comparison has not ended, see nacre bridge status");
   if (codes.empty())
     return login.empty() ? fields{{"name", bridge_name(c)}} : login;
