@@ -136,7 +136,9 @@ void bridge_verdict::add_clients(const json_value& report) {
   // After a finished move, this is the expected end, and explains all that the bridge can't do.
   is_nacos_stopped_ = is_finished_ && report["reachable"].boolean() == false;
   if (is_nacos_stopped_) {
-    obstacles_.clear();
+    std::erase_if(obstacles_, [](auto& x) {
+      return x.code != "conflicts" && x.code != "configs-refused" && x.code != "disk-fails";
+    });
     can_move_ = false;
   } else {
     if (auto count = std::ssize(report["clients"].elements()); count > 0)
@@ -155,7 +157,8 @@ void bridge_verdict::add_clients(const json_value& report) {
   // Nothing reports this once the bridge is removed.
   if (!open_error_.empty())
     obstacles_.push_back({"open", open_error_, 0, {}, open_error_});
-  can_stop_ = obstacles_.empty();
+  // A Nacos behind a broken link may still have clients.
+  can_stop_ = obstacles_.empty() && !is_nacos_stopped_;
 }
 
 std::optional<std::int64_t> bridge_verdict::age_ms() const {

@@ -93,7 +93,7 @@ TEST_CASE("after a finished move, a stopped Nacos is no obstacle, but an open no
   bridge_facts x{.bridge = R"("finished":true)",
                  .services = R"("problem":"no connection")",
                  .clients = R"("missing":[{"server":"s"}],"reachable":false)"};
-  CHECK(x.verdict() == "- stop");
+  CHECK(x.verdict() == "- -"); // it may only be cut off
   x.bridge += R"(,"open":{"severity":"error","what":"a"})";
   CHECK(x.verdict() == "- - open:0");
 }
