@@ -197,7 +197,8 @@ override_ptr override_planner::store_whole(const std::string& id, const edited& 
   });
   if (lead.how != override_part::mode::releasing
       && (count_offline(x.parts) > 1 || std::ranges::any_of(x.parts, [&](auto& one) {
-            return one.until_ms != lead.until_ms && !origin_.expects_one_end;
+            bool has_new_end = one.until_ms != 0 && one.set_ms >= origin_.at_ms;
+            return one.until_ms != lead.until_ms && (!origin_.expects_one_end || has_new_end);
           })))
     plan_.refusal = {
       ec::unavailable,

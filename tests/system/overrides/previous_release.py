@@ -177,3 +177,11 @@ def test_a_new_command_takes_over_no_entry_at_an_older_member(site):
         command = Command(old, *words, "--reason", "deployment")
         wait_for(lambda: command.process.poll() is not None, "the command ends")
         check_equal(summaries(old), before, f"the overrides after {command}")
+
+
+def test_the_previous_command_gets_no_weight_without_its_end_beside_an_older_member(site):
+    new = mixed_cluster(site)[0]
+    site.command("offline", "--reason", "new disk")
+    old = with_command(new, site.run.options.previous)
+    refusal = site.command("weight", 3, "--for", "5m", node=old, status=1)
+    check(WAITS in refusal.errors(), refusal)
