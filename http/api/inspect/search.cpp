@@ -81,7 +81,7 @@ private:
   /// A word that matches a name, or a mere number, shouldn't make a search read all instances.
   bool may_be_address() const {
     auto is_empty = [](auto& kind) { return std::ranges::all_of(kind, &match_list::empty); };
-    return address_.find_first_not_of("0123456789") != address_.npos
+    return text_.find_first_not_of("0123456789") != text_.npos && !address_.empty()
            && (text_.find_first_of(".:") != text_.npos || std::ranges::all_of(kinds_, is_empty));
   }
 

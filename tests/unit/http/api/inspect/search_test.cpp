@@ -90,6 +90,8 @@ TEST_CASE("a part of an IP address finds it, with the number of its services") {
   CHECK(found(node, "3.15") == "address:10.20.3.15(1)");
   CHECK(found(node, "10.20.&limit=1").find(' ') == std::string::npos);
   CHECK(found(node, "14").empty()); // could be a part of any name
+  node.done(post, "/nacos/v1/ns/instance?serviceName=cart&ip=2001:db8::1&port=81");
+  CHECK(found(node, "2001:") == "address:2001:db8::1(1)");
 }
 
 TEST_CASE("an exact match comes first, however many names start with it") {
