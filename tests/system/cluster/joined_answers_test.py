@@ -1,15 +1,16 @@
 """With `node=all`, a node joins the answers of all nodes, and a missing node is part of its conclusion."""
 
+import concurrent.futures
 import sys
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.commands import UNHEALTHY
-from tests.harness.nodes import start_all
+from tests.harness.nodes import AUTH_ON, start_all
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main
 from tests.harness.sdk import Sdk
-from tests.harness.users import create_admin
+from tests.harness.users import add_user, create_admin
 
 AUDIT, CALLERS, DRAIN = "/nacre/admin/audit", "/nacre/admin/callers", "/nacre/admin/drain"
 GROUPS, MISSING = "/nacre/admin/connections/groups", "/nacre/admin/configs/missing"
@@ -138,6 +139,26 @@ def test_a_drain_names_its_obstacles_with_codes(run):
     wait_for(lambda: not codes(), "the node can be stopped")
     second.kill()
     wait_for(lambda: "majority" in codes(), "the drain waits for a majority")
+
+
+def test_the_status_of_a_peer_names_no_service_that_the_user_may_not_read(run):
+    """A node shows the problem of a peer until it has the problem itself."""
+    first, *_ = nodes = run.cluster()
+    start_all(nodes, settings=[AUTH_ON, "nacre.auth.admin-password=of the test"])
+    first.token = first.await_login("nacos", "of the test")
+    user = {"Authorization": f"Bearer {add_user(first, first.token, 'reader', ('public:*:*', 'r'))}"}
+    instance = {"serviceName": "payroll", "namespaceId": "hr", "ip": "10.0.0.1", "port": 9, "ephemeral": "false"}
+
+    def register_and_remove():
+        for method in ("POST", "DELETE") * 100:
+            check_equal(first.request(method, "/nacos/v1/ns/instance", **instance, healthy="false")[0], 200, method)
+
+    with concurrent.futures.ThreadPoolExecutor(1) as threads:
+        changes = threads.submit(register_and_remove)
+        while not changes.done():
+            for node in nodes[1:]:
+                check("payroll" not in (text := node.request("GET", "/nacre/admin/status", user)[1]), text)
+        changes.result()
 
 
 def test(run):
