@@ -63,8 +63,7 @@ void add_needs_of_group(drain_progress& progress, const node_context& context) {
 
 std::string start_draining(node_context& context, bool forced) {
   if (context.is_draining()) {
-    if (forced)
-      context.draining_is_forced = true;
+    context.draining_is_forced = forced; // a later caller may rely on the checks
     return {};
   }
   if (!forced && nodes_for_clients(context).empty())

@@ -491,6 +491,8 @@ TEST_CASE("a drain says why the other nodes can't write, and force overrides tha
   CHECK(progress.obstacles.at(0).code == "majority");
   REQUIRE(start_draining(node, true).empty());
   CHECK(progress_of_drain(node).awaited.empty());
+  REQUIRE(start_draining(node, false).empty());
+  CHECK(progress_of_drain(node).awaited == progress.awaited);
 }
 
 TEST_CASE("a drain allows no stop on reports from before a link broke") {
