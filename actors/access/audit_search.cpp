@@ -114,7 +114,9 @@ private:
 };
 
 bool has_text(const json_value& x, std::string_view text) {
-  return find_ignore_case(x.string().value_or(""), text) != std::string_view::npos
+  // Nacos' calls name an instance in two parameters, and people search for its address.
+  auto whole = x["ip"] && x["port"] ? x["ip"].text() + ':' + x["port"].text() : x.text();
+  return find_ignore_case(whole, text) != std::string_view::npos
          || std::ranges::any_of(x.members(), [&](auto& one) { return has_text(one.second, text); });
 }
 

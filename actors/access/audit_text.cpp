@@ -29,6 +29,9 @@ constexpr std::string_view written[] = {
   "mcpName", "mcpId", "agentName", "version", "serverSpecification", "agentCard",
   // Prompts, skills and AgentSpecs
   "promptKey", "skillName", "agentSpecName", "targetVersion", "label", "labels", "scope",
+  "replacement", "online",
+  // Bridges. Their servers are missing, because a URL can contain a password.
+  "paused", "complete", "waive", "dryRun", "includePrivate",
   // Reviews
   "author", "approvedBy", "publishAt", "exemptUsers", "exemptGroups",
   // Namespaces
