@@ -62,21 +62,26 @@ private:
     return found;
   }
 
-  /// The copies that no registration in nacre would replace.
-  std::size_t count_only_in_nacos() const {
-    std::size_t count = 0;
+  /// Counts the copies that no registration in nacre would replace.
+  void write_only_in_nacos(json_writer& out) const {
+    std::size_t all = 0, persistent = 0;
     for (auto& view : node_->naming.directory.listed_views()) {
-      std::set<std::string> copies, own;
+      std::map<std::string, bool> is_persistent;
+      std::vector<std::string> own;
       view->publications.for_each([&](const publication_ptr& x) {
-        const auto& client = x->lease->client;
-        if (!client.is_bridge() || is_copy_client(client, order_.link.name))
-          for (const auto& one : x->instances)
-            (client.is_bridge() ? copies : own).insert(one.metadata_id());
+        for (const auto& one : x->instances)
+          if (!x->lease->client.is_bridge())
+            own.push_back(one.metadata_id());
+          else if (is_copy_client(x->lease->client, order_.link.name))
+            is_persistent[one.metadata_id()] = !one.ephemeral;
       });
-      count += static_cast<std::size_t>(
-        std::ranges::count_if(copies, [&](auto& id) { return !own.contains(id); }));
+      for (const auto& id : own)
+        is_persistent.erase(id);
+      all += is_persistent.size();
+      for (const auto& [id, yes] : is_persistent)
+        persistent += yes ? 1 : 0;
     }
-    return count;
+    out.field("onlyInNacos", all).field("persistentOnlyInNacos", persistent);
   }
 
   void report(const std::vector<nacos_page>& connections,
@@ -113,7 +118,7 @@ private:
     for (auto& [server, why] : missing)
       out.begin_object().field("server", server).field("why", why).end_object();
     write_texts(out.end_array(), "unnamedMembers", members_.unnamed);
-    out.field("onlyInNacos", count_only_in_nacos());
+    write_only_in_nacos(out);
     out.field("reachable", std::ranges::any_of(connections, [](auto& x) { return x.status != 0; }));
     finish(out);
   }

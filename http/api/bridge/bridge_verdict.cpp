@@ -99,11 +99,12 @@ void bridge_verdict::add_configs(const json_value& x) {
       {"conflicts",
        counted(conflicts_, "configuration") + " changed on both sides: see nacre bridge diff",
        conflicts_});
-  if (auto refused = std::ssize(x["refused"].elements()); refused > 0)
-    obstacles_.push_back(
-      {"configs-refused",
-       counted(refused, "configuration") + " can't be copied to nacre: see nacre bridge diff",
-       refused});
+  refused_configs_ = std::ssize(x["refused"].elements());
+  if (refused_configs_ > 0)
+    obstacles_.push_back({"configs-refused",
+                          counted(refused_configs_, "configuration")
+                            + " can't be copied to nacre: see nacre bridge diff",
+                          refused_configs_});
   // A node of 0.2.0 only reports the first one.
   for (auto& problem : x["problems"] ? x["problems"].elements() : std::vector{x["problem"]})
     if (!problem.text().empty())
@@ -137,7 +138,8 @@ void bridge_verdict::add_clients(const json_value& report) {
   is_nacos_stopped_ = is_finished_ && report["reachable"].boolean() == false;
   if (is_nacos_stopped_) {
     std::erase_if(obstacles_, [](auto& x) {
-      return x.code != "conflicts" && x.code != "configs-refused" && x.code != "disk-fails";
+      return x.code != "paused" && x.code != "conflicts" && x.code != "configs-refused"
+             && x.code != "disk-fails";
     });
     can_move_ = false;
   } else {
@@ -154,6 +156,9 @@ void bridge_verdict::add_clients(const json_value& report) {
     obstacles_.push_back(
       {ai_not_compared, "Nacos has prompts, skills or AgentSpecs. nacre bridge ai copies them, and "
                         "nacre bridge finish compares them"});
+  // Such instances were registered after the take-over, so they need another one.
+  is_finished_ =
+    is_finished_ && (is_nacos_stopped_ || report["persistentOnlyInNacos"].integer() == 0);
   // Nothing reports this once the bridge is removed.
   if (!open_error_.empty())
     obstacles_.push_back({"open", open_error_, 0, {}, open_error_});

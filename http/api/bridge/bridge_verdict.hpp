@@ -29,6 +29,9 @@ public:
   bool has_ai_resources() const { return has_ai_resources_ && !is_nacos_stopped_; }
   static constexpr std::string_view ai_not_compared = "ai-not-compared";
 
+  /// The configurations that the bridge knows of, and can't copy.
+  std::int64_t blocked_configs() const { return refused_configs_ + failed_configs_; }
+
   /// Writes the fields, without braces.
   void write(json_writer& out) const;
 
@@ -71,6 +74,7 @@ private:
   std::optional<std::int64_t> equal_configs_;
   std::int64_t conflicts_ = 0;
   std::int64_t failed_configs_ = 0;
+  std::int64_t refused_configs_ = 0;
   std::int64_t kept_configs_ = 0;
   /// The age of the last complete comparison of each kind.
   std::optional<std::int64_t> services_age_ms_;

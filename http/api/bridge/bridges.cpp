@@ -285,6 +285,7 @@ struct move_end {
   survey_nacos order;
   bridge_link administrator;
   std::string waived;
+  std::int64_t blocked_configs = 0;
 
   bool is_waived(std::string_view code) const {
     return std::ranges::count(split(waived, ','), code) > 0;
@@ -293,7 +294,7 @@ struct move_end {
   void compare_resources(const bridge_verdict& verdict) const {
     bool can_read = administrator.username.empty() || !administrator.password.empty();
     if (!verdict.has_ai_resources() || !can_read || is_waived(bridge_verdict::ai_not_compared))
-      return decide(verdict.obstacles());
+      return look_for_new_configs(verdict.obstacles());
     auto add = [self = *this, known = verdict.obstacles()](const outcome& compared) {
       if (!compared.ok())
         return complete(self.order.answer, compared);
@@ -306,15 +307,33 @@ struct move_end {
                        x["count"].integer(),
                        {},
                        x["detail"].text()});
-      self.decide(std::move(all));
+      self.look_for_new_configs(std::move(all));
     };
     caf::anon_send(
       node->bridges.services.get(),
       survey_nacos{survey_nacos::kind::preview_ai, administrator, order.by, ticket_for(add)});
   }
 
-  void decide(std::vector<verdict_obstacle> left) const {
+  /// The last comparison is older than the request.
+  void look_for_new_configs(std::vector<verdict_obstacle> left) const {
     std::erase_if(left, [this](auto& x) { return is_waived(x.code); });
+    if (!left.empty() || is_waived("not-compared"))
+      return decide(left);
+    auto check = [self = *this](const outcome& listed) {
+      json_answer report(listed.text);
+      auto problem = listed.ok() ? report.root()["problem"].text() : listed.text;
+      if (problem.empty() && report.root()["uncopied"].integer() <= self.blocked_configs)
+        return self.decide({});
+      self.decide({{"not-compared",
+                    problem.empty() ? "Nacos has new configurations, try again in half a minute"
+                                    : "the configurations of Nacos can't be listed: " + problem}});
+    };
+    caf::anon_send(
+      node->bridges.services.get(),
+      survey_nacos{survey_nacos::kind::uncopied, order.link, order.by, ticket_for(check)});
+  }
+
+  void decide(const std::vector<verdict_obstacle>& left) const {
     if (left.empty())
       return caf::anon_send(node->bridges.services.get(), order);
     json_writer out;
@@ -339,7 +358,11 @@ std::optional<reply> take_over_services(http_call& c) {
                {take_over, link, c.asked_by(), answer},
                link_as_administrator(c),
                std::string(c.optional("waive"))};
-  with_verdict(c, link, answer, [end](auto& verdict, auto) { end.compare_resources(verdict); });
+  with_verdict(c, link, answer, [end](auto& verdict, auto) {
+    auto next = end;
+    next.blocked_configs = verdict.blocked_configs();
+    next.compare_resources(verdict);
+  });
   return std::nullopt;
 }
 

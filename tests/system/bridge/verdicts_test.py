@@ -11,9 +11,10 @@ from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.nodes import AUTH_ON, CONFIGS
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main
+from tests.harness.proxy import Proxy
 from tests.harness.sdk import Sdk
 from tests.system.bridge.site import READY, TERMS, UNHEALTHY, shown
-from tests.system.bridge.verdicts import BRIDGES, Move
+from tests.system.bridge.verdicts import BRIDGES, Move, codes_in
 
 # As Nacos before 2.3.
 LENIENT = ["nacos.core.param.check.enabled=false"]
@@ -162,6 +163,46 @@ def test_a_waived_problem_of_configurations_hides_no_new_difference(run):
     check("--waive differences," in output, output)
 
 
+def test_a_waived_problem_of_configurations_loses_no_new_one(run):
+    move = started(run)
+    lose_one_and_hide_another(move)
+    move.link.delay(SLOW_CONNECTION_S, path="dataId=new")
+    move.nacos.publish("new", "text")
+    move.command("finish", "--waive", "configs-problem")
+    check_equal(move.node.request("GET", CONFIGS, dataId="new", group="G"), (200, "text"), "the new configuration")
+
+
+def test_a_take_over_waits_for_a_configuration_that_the_bridge_has_not_found_yet(run):
+    move = started(run)
+    move.link.delay(SLOW_CONNECTION_S, path="dataId=new")
+    move.nacos.publish("new", "text")
+    status, answer = move.take_over()
+    check(status == 409 and codes_in(answer) <= {"not-compared", "copying"}, answer)
+    move.compare()
+    wait_for(lambda: move.take_over()[0] == 200, "the take-over succeeds")
+    check_equal(move.node.request("GET", CONFIGS, dataId="new", group="G"), (200, "text"), "the new configuration")
+
+
+def test_a_later_persistent_instance_needs_another_finish(run):
+    move = started(run)
+    move.command("finish")
+    move.nacos.register("database", "10.1.0.1", ephemeral="false")
+    wait_for(lambda: shown(move.node, "database"), "nacre has the copy")
+    move.await_obstacles()
+    check("can be stopped after nacre bridge finish" in (output := move.command("status")), output)
+    move.command("finish")
+    check(move.verdict()["finished"], "the second take-over has not finished the move")
+
+
+def test_a_hanging_server_of_nacos_blocks_no_command(run):
+    move = started(run)
+    second = Proxy(move.nacos.port, grpc=True)
+    move.command("add", f"{move.link.url},{second.url}")
+    second.freeze()
+    check("clients-unknown" in codes_in(move.verdict()), "the hanging server is no obstacle")
+    move.command("remove", "--yes")
+
+
 def test_a_copy_on_its_way_is_no_difference(run):
     move = started(run)
     move.link.delay(SLOW_CONNECTION_S, path=ONLY_GRPC)
@@ -187,7 +228,7 @@ def test_the_commands_know_that_the_move_is_finished(run):
     output = move.command("status")
     check("the move is finished" in output and "nacre bridge remove nacos" in output and "yet" not in output, output)
     [verdict] = json.loads(move.command("status", "-o", "json"))["verdicts"]
-    check(verdict["nacosStopped"] and verdict["canStop"] and not verdict["canMove"], verdict)
+    check(verdict["nacosStopped"] and not verdict["canStop"] and not verdict["canMove"], verdict)
     check("Configurations, and what was taken over, stay" in move.command("remove"), "what stays")
     check_equal(move.node.request("GET", CONFIGS, dataId="first", group="G"), (200, "text"), "the configuration")
     hosts = move.node.get("/nacos/v1/ns/instance/list", serviceName="database")["hosts"]
