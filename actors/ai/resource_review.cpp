@@ -46,7 +46,7 @@ signature resource_change::signature_of_caller() const {
 
 void resource_change::require_draft(const std::string& digest) {
   has_seen_draft_ = !digest.empty();
-  if (has_seen_draft_ && (!edit().draft() || edit().draft()->digest() != digest))
+  if (has_seen_draft_ && edit().digest_of_draft() != digest)
     throw error{409, result_code::resource_conflict, version_conflict_text};
 }
 

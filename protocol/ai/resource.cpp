@@ -113,10 +113,6 @@ std::optional<version_state> version_state_in(std::string_view text) {
 
 // --- versions ---
 
-std::string resource_version::digest() const {
-  return hex_md5(version + ' ' + md5 + ' ' + std::to_string(updated_ms) + ' ' + editor.author);
-}
-
 resource_version* resource::find(std::string_view version) {
   auto found = std::ranges::find(versions, version, &resource_version::version);
   return found == versions.end() ? nullptr : &*found;
@@ -142,6 +138,13 @@ const resource_version* resource::latest() const {
         && (!highest || is_lower_version(highest->version, x.version)))
       highest = &x;
   return highest;
+}
+
+std::string resource::digest_of_draft() const {
+  const auto* x = draft();
+  return !x ? ""
+            : hex_md5(x->version + ' ' + x->md5 + ' ' + std::to_string(x->updated_ms) + ' '
+                      + (latest() ? latest()->version : "") + ' ' + x->editor.author);
 }
 
 bool resource::is_released(std::string_view version) const {

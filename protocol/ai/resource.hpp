@@ -102,9 +102,6 @@ struct resource_version {
   /// Who last changed the content. Empty in copies from Nacos, and after a change by 0.2.0.
   signature editor = {};
   std::string approver = {};
-
-  /// Changes with each replacement of a draft.
-  std::string digest() const;
 };
 
 /// A call that takes effect under a review when a second user repeats it.
@@ -136,6 +133,9 @@ struct resource {
   const resource_version* draft() const;
   /// The one with the label `latest` if it is online, and otherwise the highest online one.
   const resource_version* latest() const;
+
+  /// Changes with the draft, and with the latest version that it would replace. Empty without one.
+  std::string digest_of_draft() const;
 
   /// Whether the version exists, and is no draft.
   bool is_released(std::string_view version) const;

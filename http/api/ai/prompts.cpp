@@ -10,9 +10,9 @@ namespace {
 
 // --- reading ---
 
-void write_prompt_summary(json_writer& out, const http_call&, const ai::resource& x) {
+void write_prompt_summary(json_writer& out, const http_call& c, const ai::resource& x) {
   out.field("schemaVersion", 1).field("promptKey", x.name).field("gmtModified", x.updated_ms);
-  write_life_cycle(out, x);
+  write_life_cycle(out, c, x);
   write_or_null(out, "latestVersion", x.latest() ? x.latest()->version : "");
   write_or_null(out, "bizTagsStr", x.biz_tags);
   out.key("bizTags").begin_array();
@@ -25,7 +25,6 @@ void write_prompt_history(json_writer& out, const ai::resource_version& x) {
   write_or_null(out, "commitMsg", x.message);
   out.field("srcUser", x.author.empty() ? "-" : x.author).field("gmtModified", x.updated_ms);
   out.null_field("publishPipelineInfo").field("downloadCount", 0);
-  write_review_of(out, x);
 }
 
 /// @param age 0 for the newest version
@@ -33,6 +32,7 @@ void write_prompt_version(json_writer& out, const ai::resource& of, std::size_t 
   auto& x = of.versions[of.versions.size() - 1 - age];
   out.field("promptKey", of.name).field("version", x.version).field("status", to_string(x.state));
   write_prompt_history(out, x);
+  write_review_of(out, of, x);
 }
 
 std::optional<reply> list_prompts(http_call& c) { return list_resources(c, write_prompt_summary); }
@@ -62,6 +62,7 @@ reply prompt_version_reply(const http_call& c, const ai::found_version& x, bool 
   json_writer out;
   ai::write_prompt(out.begin_object(), x.of->name, x.content(c.context())->root(), x.md5());
   write_prompt_history(out, *x.about);
+  write_review_of(out, *x.of, *x.about);
   write_or_null(out, "status", has_state ? to_string(x.about->state) : "");
   return c.value(out.end_object());
 }
@@ -136,7 +137,10 @@ std::optional<reply> create_prompt_draft(http_call& c) {
     throw ai::error{501, result_code::server_error,
                     "nacre can't copy a version: send its template"};
   auto add = prompt_version_adder(c, c.optional("targetVersion"), ai::version_state::draft);
-  return edit_resource(c, [add](ai::resource_change& x) { return json_string(add(x)); });
+  return edit_resource(c, [add, seen = c.if_version()](ai::resource_change& x) {
+    x.require_label(ai::latest_label, seen);
+    return json_string(add(x));
+  });
 }
 
 std::optional<reply> publish_prompt(http_call& c) {

@@ -201,7 +201,7 @@ reply list_resources(const http_call& c,
   return resource_page(c, all.size(), [&](auto& out, std::size_t i) { write(out, c, *all[i]); });
 }
 
-void write_life_cycle(json_writer& out, const ai::resource& x) {
+void write_life_cycle(json_writer& out, const http_call& c, const ai::resource& x) {
   out.key("labels").begin_object();
   for (auto& [label, version] : x.labels)
     if (label != ai::latest_label)
@@ -214,15 +214,15 @@ void write_life_cycle(json_writer& out, const ai::resource& x) {
   out.null_field("reviewingVersion").field("downloadCount", 0).field("enable", x.is_enabled);
   out.field("onlineCnt", std::ranges::count(x.versions, ai::version_state::online,
                                             &ai::resource_version::state));
-  if (const auto& open = x.request; !open.what.empty()) {
+  if (const auto& open = x.request; open.until_ms > to_ms(c.context().clock.wall())) {
     out.key("request").begin_object().field("what", open.what).field("by", open.by.author);
     out.field("until", open.until_ms).end_object();
   }
 }
 
-void write_review_of(json_writer& out, const ai::resource_version& x) {
+void write_review_of(json_writer& out, const ai::resource& of, const ai::resource_version& x) {
   if (x.state == ai::version_state::draft)
-    out.field("digest", x.digest());
+    out.field("digest", of.digest_of_draft());
   if (!x.approver.empty())
     out.field("approvedBy", x.approver);
 }

@@ -50,10 +50,10 @@ reply resource_page(const http_call& c, std::size_t total,
                     const std::function<void(json_writer&, std::size_t)>& write);
 
 /// The fields about states and labels that all kinds have.
-void write_life_cycle(json_writer& out, const ai::resource& x);
+void write_life_cycle(json_writer& out, const http_call& c, const ai::resource& x);
 
 /// The `digest` of a draft, or who has approved a version.
-void write_review_of(json_writer& out, const ai::resource_version& x);
+void write_review_of(json_writer& out, const ai::resource& of, const ai::resource_version& x);
 
 /// A call of the admin API and of the console API.
 struct resource_route {

@@ -19,7 +19,7 @@ bool is_about_skills(const http_call& c) {
 
 void write_package_summary(json_writer& out, const http_call& c, const ai::resource& x) {
   out.field("namespaceId", ai_namespace(c)).field("name", x.name).field("updateTime", x.updated_ms);
-  write_life_cycle(out, x);
+  write_life_cycle(out, c, x);
   write_or_null(out, "bizTags", x.biz_tags);
   out.field("scope", "PUBLIC").field("from", "local");
   if (is_about_skills(c))
@@ -49,7 +49,7 @@ std::optional<reply> show_package(http_call& c) {
       .field("updateTime", one->updated_ms)
       .null_field("publishPipelineInfo")
       .field("downloadCount", 0);
-    write_review_of(out, *one);
+    write_review_of(out, *x, *one);
     out.end_object();
   }
   return c.value(out.end_array().end_object());
@@ -71,7 +71,7 @@ reply files_as_json(const http_call& c, const ai::found_version& x) {
   if (!is_about_skills(c))
     out.null_field("bizTags");
   if (c.row->scope != main_api)
-    write_review_of(out, *x.about);
+    write_review_of(out, *x.of, *x.about);
   ai::write_files(out, kind_of_call(c).kind, files_of_version(c, x));
   return c.value(out.end_object());
 }

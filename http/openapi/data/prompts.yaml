@@ -69,7 +69,7 @@ operations:
       POST /v3/admin/ai/prompt/draft: createPromptDraftV3
       POST /v3/console/ai/prompt/draft: createPromptDraftConsoleV3
     description: A prompt has at most one draft. A second one gets 409.
-    parameters: [prompt, targetVersion, content, basedOnVersion, about, ifVersion.unversioned]
+    parameters: [prompt, targetVersion, content, basedOnVersion, about, ifVersion.label]
     returns: {type: string, description: The version of the draft.}
 
   - routes:

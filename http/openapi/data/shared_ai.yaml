@@ -10,8 +10,8 @@ parameters:
   ifVersion.submitted:
     type: string
     description: >-
-      The `digest` that `GET …/version` has returned with the draft. If the draft has changed since, the status is
-      409. A namespace with a review requires it.
+      The `digest` that `GET …/version` has returned with the draft. If the draft or the latest version has changed
+      since, the status is 409. A namespace with a review requires it.
   digest.submitted: {type: string, description: Another name for `ifVersion`.}
   submission: [version.submitted, updateLatestLabel, ifVersion.submitted, digest.submitted]
   ifVersion.removed:
