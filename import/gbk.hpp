@@ -10,7 +10,7 @@ namespace nacre {
 /// thread.
 std::optional<std::string> from_gbk(std::string_view text);
 
-/// Whether a GBK text only has the common characters of GB 2312.
+/// Whether a GBK text only has the Chinese characters and the punctuation of GB 2312.
 bool is_gb2312(std::string_view text);
 
 } // namespace nacre
