@@ -19,7 +19,7 @@ using namespace nacre::replicated;
 namespace {
 
 constexpr int oldest_format = 2;
-constexpr int newest_format = 13;
+constexpr int newest_format = 14;
 
 configs::publish frozen_version(std::string data_id, std::string content, std::string gray = "") {
   configs::publish x;
@@ -92,6 +92,10 @@ std::map<int, std::vector<command>> frozen_commands() {
     {12, {change_config{frozen_version("app.yaml", "a: 3", std::string(rollout_name))}}},
     {13,
      {change_access{access::remove_user{"ldap:eve"}}, change_bridge{bridges::remove_link{"old"}}}},
+    {14,
+     {change_parts{
+       shop,
+       {{"10.0.0.2:80:DEFAULT", {.set_by = "ann", .set_ms = 99'000, .reason = "deployment"}}}}}},
   };
 }
 
@@ -110,7 +114,7 @@ replicated_state state_of_format(int format) {
       run(x);
   for (auto& [since, commands] : frozen_commands())
     for (auto& x : since <= format ? commands : std::vector<command>())
-      run(x, since == 13 ? 3 : 2);
+      run(x, since >= 13 ? 3 : 2);
   return state;
 }
 
