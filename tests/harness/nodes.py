@@ -20,7 +20,7 @@ from tests.harness.processes import PROCESSES
 
 CONFIGS, INSTANCE, METRICS = "/nacos/v1/cs/configs", "/nacos/v1/ns/instance", "/nacos/actuator/prometheus"
 BACKUP = "/nacre/admin/store/copy"
-ADMINISTRATION = re.compile(r"/nacre/admin/(bridges|connections|drain|log|review|sites|store)(/.*)?")
+ADMINISTRATION = re.compile(r"/nacre/admin/(ai|bridges|connections|drain|log|review|sites|store)(/.*)?")
 AUTH_ON = "nacos.core.auth.enabled=true"
 # Only for nodes that serve other hosts, or run in the image: without a value, a node serves its own machine.
 AUTH_OFF = "nacos.core.auth.enabled=false"

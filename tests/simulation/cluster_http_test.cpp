@@ -736,8 +736,7 @@ TEST_CASE("an override outlasts a partition, but not the crash of its instance's
     cluster.publish(client, "s", "1.1.1.1");
     cluster.run(1s);
     CHECK(
-      cluster
-        .ask(0, http_method::put, "/nacre/admin/overrides?service=s&instance=1.1.1.1&enabled=false")
+      cluster.ask(0, http_method::put, "/nacre/admin/overrides?service=s&instance=1.1.1.1&weight=2")
         .status
       == 200);
     crashes ? cluster.crash(2) : cluster.isolate(2);

@@ -140,7 +140,8 @@ operations:
     description: >-
       The parameters are those of the change. The body has the entries of its `undo` lists, each with its service.
       If one of their parts has changed since, the status is 409, and nothing changes.
-    parameters: [service.changed, everywhere, namespaceId.scope, preview, groupName.scope]
+    parameters: [service.changed, everywhere, namespaceId.scope, preview, groupName.scope, release.ignored,
+                 ifVersion.unversioned]
     body:
       application/json:
         schema: {type: array, maxItems: 5000, items: {$ref: OverrideUndo}}

@@ -206,6 +206,7 @@ TEST_CASE("no two options share a name, and no option is on the list of ignored 
       CHECK((!is_ignored_key(key) || key.starts_with("nacos.plugin.")
              || key.starts_with("nacos.config.") || key.starts_with("nacos.console.")
              || key.starts_with("nacos.core.auth.ldap.")
+             || key.starts_with("nacos.core.auth.nacos.")
              || key.starts_with("nacos.core.auth.plugin.oidc.")));
     }
     for (auto& name : environment_names(row)) {
@@ -213,6 +214,7 @@ TEST_CASE("no two options share a name, and no option is on the list of ignored 
       CHECK((!is_ignored_variable(name) || name.starts_with("NACOS_PLUGIN_")
              || name.starts_with("NACOS_CONFIG_") || name.starts_with("NACOS_CONSOLE_")
              || name.starts_with("NACOS_CORE_AUTH_LDAP_")
+             || name.starts_with("NACOS_CORE_AUTH_NACOS_")
              || name.starts_with("NACOS_CORE_AUTH_PLUGIN_OIDC_")));
     }
   }

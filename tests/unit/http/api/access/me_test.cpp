@@ -21,7 +21,7 @@ TEST_CASE("users see their permissions") {
   CHECK(has(node.read_as("ann", path),
             R"({"authentication":true,"user":"ann","admin":false,"permissions":[)"
             R"({"resource":"mine:*:*","action":"r"},{"resource":"public:G:*","action":"rw"}],)"
-            R"("self":"10.1.1.1:8848","version":")"));
+            R"("asciiNames":true,"self":"10.1.1.1:8848","version":")"));
   CHECK(has(node.read_as("nacos", path), R"("user":"nacos","admin":true,"permissions":[],)"));
 }
 

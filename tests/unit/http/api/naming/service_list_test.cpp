@@ -160,7 +160,8 @@ TEST_CASE("services without a usable instance are listed, and empty ones only fo
   CHECK_FALSE(listed().contains("empty")); // it was created in advance
   for (auto method : {post, http_method::del})
     node.done(method,
-              "/nacos/v1/ns/instance?serviceName=empty&groupName=spare&ip=10.0.0.1&port=80");
+              "/nacos/v1/ns/"
+              "instance?serviceName=empty&groupName=spare&ip=10.0.0.1&port=80&ephemeral=false");
   node.settle();
   CHECK(listed() == std::set<std::string>{"empty", "resting", "sick"});
   node.advance(20s); // the instance of `sick` expires
