@@ -4,7 +4,7 @@ import json
 import os
 import pathlib
 
-from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.checks import check, check_equal
 from tests.harness.program import main
 from tests.system.ai import resources as ai
 from tests.system.ai.registry import data_of
@@ -16,23 +16,15 @@ LARGE = ai.skill("large", files={"data": os.urandom(5_000_000), "empty": b""})
 
 
 def copy(site, wanted=0, password="first"):
-    status, output = site.command("bridge", "ai", text=f"{password}\n")
+    status, output = site.command("bridge", "ai", "--include-private", text=f"{password}\n")
     check_equal(status, wanted, output)
     return output
 
 
-def as_served(node, kind, name):
-    """The states and labels, and what clients get for each."""
-    found, versions = ai.details(node, kind, name), ai.versions_of(node, kind, name)
-    choices = [{}, *({"version": x} for x in versions), *({"label": x} for x in sorted(found["labels"]))]
-    answers = [ai.as_client(node, kind, name, **x) for x in choices]
-    return [found[x] for x in ("labels", "description", "bizTags", "enable")], list(versions.items()), [
-        (x.status, x.body) for x in answers]
-
-
 def check_same(site, *all_resources):
     for kind, name in all_resources:
-        check(as_served(site.nodes[0], kind, name) == as_served(site.nacos, kind, name), f"{kind} {name} differs")
+        ours, theirs = (ai.as_served(x, kind, name) for x in (site.nodes[0], site.nacos))
+        check(ours == theirs, f"{kind} {name} differs")
 
 
 def history_of_latest_prompt(node):
@@ -53,12 +45,11 @@ def with_a_second_nacre(site):
 
     site.add_bridge()
     site.await_status(READY)
-    wait_for(lambda: node.request("GET", "/nacos/v1/cs/configs", **LATEST_PROMPT)[0] == 200, "the latest prompt")
-    histories = [history_of_latest_prompt(x) for x in (nacos, node)]
+    history = history_of_latest_prompt(nacos)
     check("must be its administrator" in copy(site, 1, "wrong"), "the refusal")
     check("copied 9 versions of 4 " in (output := copy(site)), output)
     check_same(site, *everything)
-    check_equal([history_of_latest_prompt(x) for x in (nacos, node)], histories, "changes that listeners would see")
+    check_equal([history_of_latest_prompt(x) for x in (nacos, node)], [history, 1], "changes that listeners see")
 
     data_of(ai.change(nacos, "POST", ai.SKILLS, "/submit", "pdf"))
     data_of(ai.upload(nacos, ai.SKILLS, ai.packed(ai.skill("pdf", "3.0.0"))))

@@ -45,9 +45,9 @@ def start(site):
     site.link.refuse(404, path="/state")
     expect(site, f"check {site.link.url} --user nacos", "its version is unknown", UNHEALTHY, typed="first\n")
     site.link.restore()
-    skill = {**KEY, "group": "skill_search"}
+    skill = {"dataId": "skill_index.json", "group": "skill_search"}
     check_equal(site.nacos.request("POST", CONFIGS, **skill, content="x"), (200, "true"), "the file of a skill")
-    expect(site, f"check {site.link.url} --user nacos", "skills: run nacre bridge ai", typed="first\n")
+    expect(site, f"check {site.link.url} --user nacos", "AgentSpecs: run nacre bridge ai", typed="first\n")
     check_equal(site.nacos.request("DELETE", CONFIGS, **skill), (200, "true"), "the deletion of the skill")
     expect(site, "status", "no bridges")
     site.link.freeze()
@@ -130,9 +130,7 @@ def finish(site, ip):
     site.register(site.nodes[0], ip)
     site.deregister(site.nacos, ip)
     site.await_status("Nacos can be stopped after")
-    site.nacos.publish("manifest.json", "{}", group="agentspec__worker__v1")
     expect(site, "finish", "nacre has taken over 1 persistent instance.\nstays behind: gray versions")
-    expect(site, "finish", "stays behind: AgentSpecs: run nacre bridge ai")
     eventually(lambda: shown(site.nacos) == [ip], SETTLED_S, "Nacos has a copy of the application")
     expect(site, "remove --yes", "removed the bridge")
     eventually(lambda: not shown(site.nacos), SETTLED_S, "Nacos has no copies")

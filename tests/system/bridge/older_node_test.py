@@ -10,10 +10,13 @@ from tests.harness.program import main
 from tests.harness.releases import add_previous, install_previous
 from tests.harness.sdk import Sdk
 from tests.harness.users import create_admin
+from tests.system.ai import resources as ai
+from tests.system.bridge.ai_model import AiMove, is_file_of_nacos
 from tests.system.bridge.site import READY, UNHEALTHY
 from tests.system.bridge.verdicts import BRIDGES, Move
 from tests.system.cluster.growth import grow_without_the_third
 
+LEFTOVERS = "/nacre/admin/ai/leftovers"
 NEED_A_VERDICT = (["bridge", "status"], ["bridge", "finish"], ["bridge", "finish", "--yes"],
                   ["bridge", "remove", "--yes"], ["users", "callers"], ["configs", "missing"],
                   ["connections", "--apps"])
@@ -119,6 +122,53 @@ def test_an_old_member_records_the_end_beside_a_new_node(run):
     check("Nacos can be stopped" in output and "still follow" not in output, output)
     check_equal(leaders(), [leader], "the node that has taken over")
     wait_for(lambda: all(x.get(BRIDGES)["bridges"][0]["finished"] for x in nodes), "both have recorded the end")
+
+
+def with_leftovers(run):
+    """A bridge of 0.2.0 has copied the files of Nacos. @returns the move, and the number of leftovers"""
+    move = AiMove(run, 3, binary=run.options.previous)
+    move.model.release(ai.SKILLS, "pdf", ai.skill("pdf", files={"a.txt": b"a"}))
+    move.model.release_prompt("support", "1.0.0", "Hello")
+    move.nacos.publish("app.yaml", "a: 1", group="skill_center")
+    move.command("add", move.link.url)
+    files = set(filter(is_file_of_nacos, ai.configs(move.nacos)))
+    wait_for(lambda: files < set(ai.configs(move.node)), "0.2.0 has copied the files")
+    move.command("ai", typed="none\n")
+    ai.release_prompt(move.node, "翻译", "1.0.0", "你好")
+    return move, len(files) + 1
+
+
+def check_cleans(run, move, count):
+    theirs, ours = ai.configs(move.nacos), ai.configs(move.node)
+    check(f"removed {count} configurations" in command(run, run.nacre, move.node, "ai", "clean"), "the count")
+    kept = {key: x for key, x in ours.items() if not is_file_of_nacos(key) and key[1] != "翻译.json"}
+    check_equal(ai.configs(move.node), kept, "what stays in nacre")
+    check("Hello" in ai.served_text(move.node, ai.PROMPT, "support"), "the prompt")
+    return theirs, kept
+
+
+def test_leftovers_are_only_removed_after_the_last_upgrade(run):
+    move, count = with_leftovers(run)
+    for node in move.nodes[:2]:
+        upgrade(run, node)
+    before = ai.configs(move.node)
+    check("First upgrade all nodes" in command(run, run.nacre, move.node, "ai", "clean", status=1), "the refusal")
+    check_equal(ai.configs(move.node), before, "the configurations after the refusal")
+    upgrade(run, move.nodes[2])
+    wait_for(lambda: move.node.request("DELETE", LEFTOVERS, move.node.credential(), dryRun="true")[0] == 200,
+             "the node knows of the last upgrade")
+    theirs, kept = check_cleans(run, move, count)
+    move.exchange()
+    check_equal([move.data_of(x) for x in (move.nacos, move.node)], [theirs, kept], "both sides after an exchange")
+    check("Nacos can be stopped" in move.command("finish"), "the end")
+
+
+def test_leftovers_are_removed_beside_an_old_member_without_a_bridge(run):
+    move, count = with_leftovers(run)
+    move.command("remove", "--yes")
+    upgrade(run, move.node)
+    theirs, _ = check_cleans(run, move, count)
+    check_equal(ai.configs(move.nacos), theirs, "the configurations of Nacos")
 
 
 def add_options(parser):

@@ -31,8 +31,8 @@ class Move:
         self.nacos.publish("first", "text")
         self.command("add", self.link.url)
 
-    def command(self, *words, status=0):
-        seen, output = self.node.attempt("bridge", *words, "--server", self.node.port)
+    def command(self, *words, status=0, typed=""):
+        seen, output = self.node.attempt("bridge", *words, "--server", self.node.port, typed=typed)
         check_equal(seen, status, f"exit status of {words}: {output}")
         return output
 
@@ -58,10 +58,10 @@ class Move:
             raise Failed(f"{failed}: {seen}") from None
         return seen
 
-    def take_over(self, *waived):
+    def take_over(self, *waived, **login):
         """@returns status and answer"""
         status, text = self.node.send_form("POST", f"{BRIDGES}/instances", name="nacos", complete="true",
-                                           waive=",".join(waived))
+                                           waive=",".join(waived), **login)
         return status, json.loads(text)
 
     def check_all_refuse(self, *codes):
