@@ -81,6 +81,10 @@ def a_release(x):
     x.release(x.colleague, FOURTH)
 
 
+def another_latest(x):
+    x.colleague.send("POST", f"{x.path}/publish", **x.key, version=SECOND)
+
+
 def my_draft(x):
     x.add_draft(x.me, FOURTH, "mine")
 
@@ -100,7 +104,7 @@ def rolled_back(state):
 
 SUBMITTED = {"latest": FOURTH, "draft": None}
 # A node of 0.2.0 drops fields that the digest covers, so each of its changes is a conflict.
-WITH_DIGEST = {"needs": [my_draft], "conflicts": [a_replaced_draft], "keeps": [a_move], "after_upgrade": [a_move]}
+WITH_DIGEST = {"needs": [my_draft], "conflicts": [a_replaced_draft, another_latest], "keeps": [a_move], "after_upgrade": [a_move]}
 
 
 def label_rows(kind):
@@ -148,7 +152,7 @@ def edit_prompt(x):
     return x.write("POST", x.path, **x.key, version="1.0.0", template="mine", ifVersion=THIRD)
 
 
-@row(Prompt, {"draft": "mine"}, conflicts=[a_draft], keeps=[a_move])
+@row(Prompt, {"draft": "mine"}, conflicts=[a_draft, a_release], keeps=[a_move])
 def create_prompt_draft(x):
     return x.write("POST", f"{x.path}/draft", **x.key, targetVersion="1.0.0", template="mine", ifVersion=THIRD)
 

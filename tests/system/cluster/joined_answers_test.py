@@ -108,6 +108,8 @@ def test_the_audit_log_is_searched_on_all_nodes(run):
     # Two nodes can record in the same millisecond.
     for limit in (1, 5, 100):
         check_equal(sorted(all_pages(first, text="audited", limit=limit), reverse=True), sent, f"pages of {limit}")
+    first.register("shop", "10.0.0.7", 80, ephemeral="false")
+    wait_for(lambda: joined(first, AUDIT, text="10.0.0.7:80")["entries"], "the instance is found by its address")
     times = [x["at"] for x in joined(first, AUDIT)["entries"]]
     check_equal(times, sorted(times, reverse=True), "the order")
     check_equal(all_pages(first, text="ENTRY-01", limit=1), [sent[-2]], "an old entry behind many others")
