@@ -81,20 +81,24 @@ test(
   conflict,
 );
 
-test("release: a draft is compared again if the latest version has changed", async page => {
-  const key = { promptKey: "overtaken" };
-  const variables = '[{"name": "who"}]';
-  await post(`${prompts}/draft`, { ...key, targetVersion: "2.0.0", template: "mine", variables });
-  await open(page, "ai/overtaken?ns=public&kind=prompt", "pre");
-  await button(page, "Submit draft…").click();
-  await shows(page, "Variables", "who");
-  await post(prompts, { ...key, version: "1.0.0", template: "an urgent fix" });
-  await button(page.getByRole("dialog"), "Submit draft").click();
-  await shows(page, "Template", "an urgent fix");
-  await button(page.getByRole("dialog"), "Submit draft").click();
-  await page.getByText("Clients get version 2.0.0 by default.").waitFor();
-  await post(prompts, key, "DELETE");
-});
+test(
+  "release: a draft is compared again if the latest version has changed",
+  async page => {
+    const key = { promptKey: "overtaken" };
+    const variables = '[{"name": "who"}]';
+    await post(`${prompts}/draft`, { ...key, targetVersion: "2.0.0", template: "mine", variables });
+    await open(page, "ai/overtaken?ns=public&kind=prompt", "pre");
+    await button(page, "Submit draft…").click();
+    await shows(page, "Variables", "who");
+    await post(prompts, { ...key, version: "1.0.0", template: "an urgent fix" });
+    await button(page.getByRole("dialog"), "Submit draft").click();
+    await shows(page, "Template", "an urgent fix");
+    await button(page.getByRole("dialog"), "Submit draft").click();
+    await page.getByText("Clients get version 2.0.0 by default.").waitFor();
+    await post(prompts, key, "DELETE");
+  },
+  conflict,
+);
 
 test(
   "release: a rollback withdraws the version that the dialog names",

@@ -2,7 +2,7 @@
 import { useState } from "preact/hooks";
 import { useMe } from "../../api/me";
 import { getValue } from "../../api/node";
-import { changeSeen, Conflict } from "../../api/unchanged";
+import { changeSeen } from "../../api/unchanged";
 import { Comparison } from "../../editor/comparison";
 import { useComparison } from "../../editor/load";
 import { Tag } from "../../parts/basics";
@@ -168,8 +168,6 @@ export function SubmitDialog({ of, first }: { of: ResourceName; first: ComparedD
     sentence("Draft {0}", draft.version),
   ];
   const act = async () => {
-    // The digest doesn't cover the other side of the comparison.
-    if ((await readResource(of)).latest !== resource.latest) throw new Conflict(of.name);
     const seen = { name: of.name, versions: [digest] };
     await changeSeen("POST", callOf(of.kind, "/submit"), fieldsOf(of), seen);
     say(sentence("Published version {0} of {1}.", draft.version, of.name));
