@@ -1,6 +1,6 @@
 /** Nodes that are killed or frozen while their pages are open. */
 import assert from "node:assert/strict";
-import { arrive, button, open, order, test } from "./kit.mjs";
+import { arrive, ask, becomes, button, keepPicture, open, order, plan, test } from "./kit.mjs";
 import { orders } from "./sample.mjs";
 
 test(
@@ -14,7 +14,8 @@ test(
     const lost = page.getByText("is not responding");
     await lost.waitFor();
     await page.getByRole("link", { name: "Audit log" }).click();
-    await page.getByText("Page not loaded").waitFor();
+    // The files of `--console` load without a node.
+    if (!plan.console) await page.getByText("Page not loaded").waitFor();
     await lost.waitFor();
     await open(other, "cluster", "text=1 of 3 nodes is down");
 
@@ -36,6 +37,27 @@ test(
   },
   { expects: /net::ERR_(CONNECTION|EMPTY)/ },
 );
+
+test("the row of a frozen node follows its state", async page => {
+  const row = page.getByRole("row").filter({ hasText: plan.nodes[2] });
+  const state = async () =>
+    (await ask("nacre/admin/cluster", {}, { node: 0 })).members.find(
+      x => x.address === plan.nodes[2],
+    ).state;
+  await open(page, "cluster", "text=All 3 nodes are healthy");
+  await order("freeze", 2);
+  try {
+    // A page that waits for the frozen node skips this state.
+    await row.getByText(/unresponsive|down/).waitFor();
+    assert.match(await row.innerText(), /unresponsive[^]*unknown/);
+    await keepPicture(page, "frozen-node");
+    await becomes(state, "DOWN");
+    await row.getByText("down").waitFor();
+  } finally {
+    await order("thaw", 2);
+  }
+  await page.getByText("All 3 nodes are healthy").waitFor();
+});
 
 test(
   "a frozen node is reported within 40 s, and the page recovers",

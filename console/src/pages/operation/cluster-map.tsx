@@ -1,10 +1,15 @@
 /** The nodes on a circle, and the links between them. The table of members has the same data. */
+import type { Member } from "../../api/answers";
 import { duration, number, t } from "../../words/language";
 import type { MemberRow } from "./cluster";
 
 /** `nacre/admin/cluster`, as far as it is shown. */
 export interface Links {
-  members?: { address: string; peer?: { connected: boolean; lagMs: number } }[];
+  members?: {
+    address: string;
+    state: Member["state"];
+    peer?: { connected: boolean; lagMs: number };
+  }[];
 }
 
 const size = { width: 480, height: 300, radius: 30 };
@@ -38,7 +43,8 @@ export function ClusterMap({
       return peer ? [peer] : [];
     });
     return {
-      isOpen: works(a) && works(b) && ends.every(x => x.connected),
+      isOpen:
+        [a, b].every(x => works(x) && x.state !== "SUSPICIOUS") && ends.every(x => x.connected),
       lagMs: Math.max(0, ...ends.map(x => x.lagMs)),
     };
   };

@@ -30,10 +30,11 @@ export interface MemberRow extends Member {
   behindMs: number;
 }
 
-function rowsOf(status: Status, all: AllNodes<Status> | undefined): MemberRow[] {
+function rowsOf(status: Status, all?: AllNodes<Status>, own?: Links): MemberRow[] {
   const answers = new Map(answersOf(all).map(x => [x.node, x.answer]));
   return status.members.map(x => ({
     ...x,
+    state: own?.members?.find(y => y.address === x.address)?.state ?? x.state,
     clients: (x.address === status.self ? status : answers.get(x.address))?.grpcConnections,
     diskFails: !!(x.address === status.self ? status : answers.get(x.address))?.disk.fails,
     behindMs: Math.max(
@@ -105,7 +106,7 @@ const stateOf = (x: Member) => {
 
 function Members({ rows, self }: { rows: MemberRow[]; self: string }) {
   const me = useMe();
-  const works = (x: MemberRow) => x.state !== "DOWN";
+  const works = (x: MemberRow) => x.state === "UP" || x.state === "DRAINED";
   return (
     <Table
       label={t("Nodes")}
@@ -148,7 +149,7 @@ function Members({ rows, self }: { rows: MemberRow[]; self: string }) {
                   {t("Undrain…")}
                 </AdminAct>
               ) : (
-                works(x) && (
+                x.state !== "DOWN" && (
                   <AdminAct
                     kind="tiny"
                     onClick={() =>
@@ -200,21 +201,23 @@ export const ClusterPage: Page = () => {
   const status = useLive<Status>("nacre/admin/status");
   const all = useLive<AllNodes<Status>>("nacre/admin/status", { node: "all" });
   const links = useLive<AllNodes<Links>>("nacre/admin/cluster", { node: "all" });
+  // The other reads wait for a frozen node, and are then repeated late.
+  const own = useLive<Links>("nacre/admin/cluster");
   const store = useLive<Store>("nacre/admin/store");
   const isCluster = status.answer?.mode === "cluster";
   const differs = status.answer?.members.some(x => (x.differingForMs ?? 0) > 0);
   const differing = useLive<Differing>(differs ? "nacre/admin/cluster/differing" : undefined);
   if (!status.answer) return <Waiting of={status} />;
-  const rows = rowsOf(status.answer, all.answer);
+  const rows = rowsOf(status.answer, all.answer, own.answer);
   const { problems } = status.answer;
   return (
     <>
       <Head title={t("Cluster")} answer={<Answer status={status.answer} rows={rows} />} />
-      <div class={isCluster ? "columns even" : undefined}>
-        <div class="stack loose">
-          <Members rows={rows} self={status.answer.self} />
-          {problems.length > 0 && <Problems problems={problems} />}
-        </div>
+      <div class="stack loose">
+        <Members rows={rows} self={status.answer.self} />
+        {problems.length > 0 && <Problems problems={problems} />}
+      </div>
+      <div class="halves">
         {isCluster && (
           <div>
             <ClusterMap members={rows} links={answersOf(links.answer)} />
@@ -223,10 +226,10 @@ export const ClusterPage: Page = () => {
             </p>
           </div>
         )}
-      </div>
-      <div class="halves">
-        {isCluster && <CompareNodes differing={differing.answer} />}
-        {store.answer && <Replicated store={store.answer} />}
+        <div class="stack loose">
+          {isCluster && <CompareNodes differing={differing.answer} />}
+          {store.answer && <Replicated store={store.answer} />}
+        </div>
       </div>
       <Terminal commands={["nacre cluster", "nacre store"]} />
     </>
