@@ -1,7 +1,7 @@
 /** Filters and searches cover all data, and the overview leads to the cause of a problem. */
 import assert from "node:assert/strict";
 import { keyOf, put } from "./config-steps.mjs";
-import { ask, becomes, button, change, keepPicture, open, rewrite, test } from "./kit.mjs";
+import { ask, becomes, button, change, keepPicture, open, plan, rewrite, test } from "./kit.mjs";
 import { finance, staging } from "./sample.mjs";
 
 const post = (path, fields, node = 0) => ask(path, fields, { method: "POST", node });
@@ -78,6 +78,71 @@ test("filter: the audit log has words for AI resources, and keeps results visibl
   assert.ok(x + width <= page.viewportSize().width);
   await keepPicture(page, "audit-long");
 });
+
+test("filter: the audit log finds results, a missing user and an instance", async page => {
+  const query = new URLSearchParams(keyOf("unwanted.txt", "public"));
+  await fetch(`http://${plan.nodes[0]}/nacos/v3/admin/cs/config?${query}`, { method: "DELETE" });
+  const instance = { serviceName: "audited", ip: "127.0.7.2", port: 81, ephemeral: false };
+  await remove("v3/admin/ns/instance", instance);
+  await open(page, "audit", "table");
+  for (const [text, wanted] of [
+    ["anonymous", "unwanted.txt"],
+    ["denied", "unwanted.txt"],
+    ["succeeded", "audited"],
+    ["127.0.7.2:81", "audited"],
+  ]) {
+    await filterBy(page, "nothing has this text");
+    await page.getByText("No matching entries.").waitFor();
+    await filterBy(page, text);
+    await row(page, wanted).first().waitFor();
+    assert.equal(await page.locator("tbody tr").filter({ hasNotText: text }).count(), 0, text);
+  }
+});
+
+for (const language of ["en-GB", "zh-CN"])
+  test(
+    `filter: the audit log has words for drains and bridges in ${language}`,
+    async page => {
+      const [name, node] = ["old", "10.0.0.9:8848"];
+      const entries = [
+        ["POST drain", { force: "false" }, "Drain node 10.0.0.8:8848"],
+        ["POST drain", { force: "true", node }, `Drain node ${node} forced`],
+        ["PUT bridges", { name, paused: "true" }, "Update bridge old paused"],
+        ["PUT bridges", { name, paused: "false" }, "Update bridge old resumed"],
+        ["POST bridges/users", { name, dryRun: "true" }, "Copy users over bridge old dry run"],
+        [
+          "POST bridges/instances",
+          { name, complete: "true", waive: "clients,slow" },
+          "Finish migration old waived: clients,slow",
+        ],
+        ["POST bridges/instances", { name, complete: "false" }, "Finish migration old forced"],
+        ["DELETE bridges", { name }, "Remove bridge old"],
+      ];
+      await rewrite(page, "admin/audit", x => {
+        x.joined.entries = entries.map(([action, parameters], i) => ({
+          node: "10.0.0.8:8848",
+          at: Date.now(),
+          user: "local-administrator",
+          address: "10.0.0.7",
+          action: action.replace(" ", " /nacre/admin/"),
+          parameters,
+          ...(i === 5 ? { result: "failed", why: "a long reason ".repeat(20) } : { result: "ok" }),
+        }));
+      });
+      await open(page, "audit", "table");
+      await keepPicture(page, `audit-bridges-${language}`);
+      const lines = (await page.locator(".audited").allInnerTexts()).map(x =>
+        x.split("\n")[0].trim(),
+      );
+      if (language === "en-GB")
+        assert.deepEqual(
+          lines,
+          entries.map(x => x[2]),
+        );
+      else assert.doesNotMatch(lines.join(), /true|false|admin|bridge/);
+    },
+    { language, width: 1280 },
+  );
 
 test("filter: a search finds what has gone, and host names, with the exact match first", async page => {
   const path = "v3/client/ns/instance";

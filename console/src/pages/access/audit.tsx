@@ -19,7 +19,7 @@ import {
 import { Namespace, namespaceName, useNamespaces } from "../../parts/namespace";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
-import { phrase, plural, t } from "../../words/language";
+import { phrase, plural, sentence, t } from "../../words/language";
 import { Gaps, type Joined } from "../operation/obstacles";
 import { useSettled } from "../services/hooks";
 import { thingInWords } from "./in-words";
@@ -93,7 +93,30 @@ const subjects = (): [string, string, string?, string?][] => [
   ["drain", t("Drain node"), undefined, t("Undrain node")],
   ["connections|loader", t("Rebalance clients")],
   ["store/copy", t("Back up store")],
+  ["bridges/check|bridges/comparison", t("Check bridge")],
+  ["bridges/removals", t("Confirm removals")],
+  ["bridges/configurations", t("Resolve conflict")],
+  ["bridges/users", t("Copy users over bridge")],
+  ["bridges/ai", t("Copy AI resources over bridge")],
+  ["bridges/instances", t("Finish migration")],
+  ["/bridges", t("Add bridge"), t("Update bridge"), t("Remove bridge")],
 ];
+
+const results = () => ({ ok: t("succeeded"), refused: t("denied"), failed: t("failed") });
+
+const flags = (): Record<string, string> => ({
+  "force=true": t("forced"),
+  "complete=false": t("forced"),
+  "paused=true": t("paused|bridge"),
+  "paused=false": t("resumed|bridge"),
+  "dryRun=true": t("dry run"),
+  "includePrivate=true": t("with private ones"),
+});
+
+const tagsOf = ({ parameters = {} }: AuditEntry): string[] =>
+  Object.entries(parameters).flatMap(([key, x]) =>
+    key === "waive" && x ? sentence("waived: {0}", x) : (flags()[`${key}=${x}`] ?? []),
+  );
 
 /** What a request wanted, whether it got it or not. */
 function actionInWords({ action, parameters: x = {} }: AuditEntry): string {
@@ -139,14 +162,19 @@ function About({ entry }: { entry: AuditEntry }) {
   }
   if (instance) return <AddressLink address={instance} />;
   if (x.id && entry.action.includes("draft")) return <a href={to("drafts", x.id)}>#{x.id}</a>;
+  if (entry.action.endsWith("/drain")) return <code>{x.node ?? entry.node}</code>;
+  const isTag = (key: string) =>
+    key === "waive" || Object.keys(flags()).some(y => y.startsWith(`${key}=`));
   const isNamespace = (key: string) => /namespace(Id)?$|^tenant$/i.test(key);
-  const values = Object.entries(x).map(([key, value]) =>
-    key === "resource"
-      ? thingInWords(value)
-      : isNamespace(key)
-        ? namespaceName(value || "public")
-        : value,
-  );
+  const values = Object.entries(x)
+    .filter(([key]) => !isTag(key))
+    .map(([key, value]) =>
+      key === "resource"
+        ? thingInWords(value)
+        : isNamespace(key)
+          ? namespaceName(value || "public")
+          : value,
+    );
   return <Name text={[...new Set(values)].join(" · ")} />;
 }
 
@@ -173,7 +201,9 @@ const AuditTable = ({ entries }: { entries: AuditEntry[] }) => (
         cell: x => (
           <div class="audited">
             {actionInWords(x)} <About entry={x} />{" "}
-            {x.parameters?.force === "true" && <Tag>{t("forced")}</Tag>}
+            {tagsOf(x).map(y => (
+              <Tag key={y}>{y}</Tag>
+            ))}
             {x.action.endsWith(" draft") && (
               <div class="soft">
                 {phrase("by {0}, approved by {1}", x.parameters?.author, x.parameters?.approvedBy)}
@@ -190,15 +220,12 @@ const AuditTable = ({ entries }: { entries: AuditEntry[] }) => (
       {
         title: t("Result"),
         phone: "side",
-        cell: x =>
-          x.result === "ok" ? (
-            <State kind="works">{t("succeeded")}</State>
-          ) : (
-            <>
-              <State kind="fails">{x.result === "refused" ? t("denied") : t("failed")}</State>
-              <div class="small soft">{x.why}</div>
-            </>
-          ),
+        cell: x => (
+          <>
+            <State kind={x.result === "ok" ? "works" : "fails"}>{results()[x.result]}</State>
+            {x.why && <div class="small soft">{x.why}</div>}
+          </>
+        ),
       },
       {
         title: t("Source IP"),
@@ -222,14 +249,24 @@ function textsFor(text: string, namespaces: string[]): string[] {
   const paths = subjects()
     .filter(([, ...words]) => words.some(has))
     .flatMap(([parts]) => parts.replace("config/gray", "$&|admin/configs").split("|"));
-  const all = [text, ...paths, ...namespaces.filter(x => has(namespaceName(x)))];
-  // Entries of the public namespace don't name it.
-  return all.length > textsMax || all.includes("public") ? [] : all;
+  const values = Object.entries({ ...results(), ...flags() }).flatMap(([x, word]) =>
+    has(word) ? x.replace(/.*=/, "") : [],
+  );
+  const all = [text, ...paths, ...values, ...namespaces.filter(x => has(namespaceName(x)))];
+  // Entries of the public namespace don't name it, and anonymous ones have no user.
+  return all.length > textsMax || all.includes("public") || has(t("anonymous")) ? [] : all;
 }
 
 /** The nodes return more than this, such as a `DELETE` for the words of a `POST`. */
 function fits(x: AuditEntry, text: string): boolean {
-  const { namespaceId, tenant, namespace, customNamespaceId } = x.parameters ?? {};
+  const {
+    namespaceId,
+    tenant,
+    namespace,
+    customNamespaceId,
+    ip = "",
+    port = "",
+  } = x.parameters ?? {};
   const where = namespaceName(namespaceId ?? tenant ?? namespace ?? customNamespaceId ?? "public");
   const values = Object.values({
     ...x,
@@ -237,7 +274,8 @@ function fits(x: AuditEntry, text: string): boolean {
     node: "",
     parameters: Object.values(x.parameters ?? {}),
   });
-  return [...values, actionInWords(x), where].join().toLowerCase().includes(text);
+  const words = [actionInWords(x), tagsOf(x), results()[x.result], x.user || t("anonymous")];
+  return [...values, ...words, where, `${ip}:${port}`].join().toLowerCase().includes(text);
 }
 
 export const AuditPage: Page = () => {
