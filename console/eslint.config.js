@@ -21,6 +21,7 @@ const actions = pages([
   "ai/{mcp-server.ts,prompt-dialog.tsx,release-dialogs.tsx,resources.ts}",
   "all.tsx",
   "configurations/{list.tsx,rollouts.ts,transfer.ts,versions.ts}",
+  "operation/bridges.tsx",
   "review/setting.tsx",
   "services/{changes/overrides.ts,settings/stored.ts}",
 ]);

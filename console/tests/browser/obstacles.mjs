@@ -1,6 +1,6 @@
 /** Pages put each obstacle of a node's verdict into words, and are green only without any. */
 import assert from "node:assert/strict";
-import { button, change, keepPicture, open, plan, rewrite, test } from "./kit.mjs";
+import { becomes, button, change, keepPicture, open, plan, rewrite, test } from "./kit.mjs";
 
 const node = "10.0.0.9:8848";
 const obstacle = code => ({ code, text: "text of the node", count: 7, node, detail: "cause" });
@@ -131,10 +131,11 @@ for (const [language, column] of [
         await page.goto("about:blank");
         await open(page, place);
         await listsAll(page, rows, column);
+        assert.ok((await page.locator("main .obstacles").first().boundingBox()).width > 250, name);
         await keepPicture(page, `obstacles-${name}-${language}`);
       }
     },
-    { language },
+    { language, width: 1280 },
   );
 
 test(
@@ -153,6 +154,9 @@ test(
     await showBridge(page, [], { listed });
     await isAsked;
     await isNotGreen(page, "only after 7 s");
+    const stopped = verdictWith([], { finished: true, nacosStopped: true, canStop: false });
+    await showBridge(page, [], { asked: { json: stopped } });
+    await isNotGreen(page, "run nacre bridge remove");
     await showBridge(page, [], { hasJoined: false });
     await isNotGreen(page, "Upgrade this node");
   },
@@ -169,4 +173,47 @@ test("obstacle: held removals are accepted at the nodes that have them", async p
   await showBridge(page, ["removals-held"], { listed });
   await change(page, "Confirm removal…", "Remove instances");
   assert.deepEqual(asked, listed.holdingNodes);
+});
+
+test("obstacle: a decision about a conflict names its current version", async page => {
+  const key = { namespaceId: "public", groupName: "DEFAULT_GROUP", dataId: "both.txt" };
+  const answerWith = nacos => {
+    const conflicts = nacos ? [{ ...key, nacre: "ours", nacos }] : [];
+    const bridges = [{ name: "nacos", configurations: { conflicts } }];
+    const joined = { bridges: [verdictWith(["conflicts"])], missingNodes: [] };
+    return { nodes: [{ node, status: 200, answer: { bridges } }], joined };
+  };
+  let [shown, stored] = ["first", "first"];
+  const sent = [];
+  await page.route(/bridges\/verdict/, x => x.fulfill({ json: verdictWith(["conflicts"]) }));
+  await page.route(/admin\/bridges\?/, x => x.fulfill({ json: answerWith(stored) }));
+  await page.route(/bridges\/configurations/, x => {
+    sent.push(x.request().postDataJSON().outdated);
+    return x.fulfill({ json: { done: true } });
+  });
+  await rewrite(page, "admin/bridges?node=all", x => Object.assign(x, answerWith(shown)));
+  const follow = async version => {
+    shown = stored = version;
+    await page.evaluate("document.dispatchEvent(new Event('visibilitychange'))");
+  };
+  const dialog = page.getByRole("dialog");
+  await open(page, "bridges");
+  await button(page, "Keep nacre's…").click();
+  stored = "unseen";
+  await button(dialog, "Keep").click();
+  await dialog.getByText("so nothing was changed").waitFor();
+  await button(dialog, "Cancel").click();
+
+  await button(page, "Keep nacre's…").click();
+  await follow("second");
+  await dialog.getByText("It has changed again").waitFor();
+  await keepPicture(page, "conflict-changed");
+  await button(dialog, "Keep").click();
+  await page.getByText("both.txt will be synced").waitFor();
+  assert.deepEqual(sent, ["second"]);
+
+  await button(page, "Keep Nacos'…").click();
+  await follow(undefined);
+  await dialog.getByText("no longer reported").waitFor();
+  await becomes(() => button(dialog, "Keep").isEnabled(), false);
 });

@@ -1,6 +1,7 @@
 /** Can applications move between Nacos and nacre? */
 import { useLive } from "../../api/live";
-import { answersOf, change } from "../../api/node";
+import { answersOf, change, get } from "../../api/node";
+import { Conflict as Outdated } from "../../api/unchanged";
 import type { Page } from "../../frame/frame";
 import { AdminAct } from "../../parts/admin";
 import {
@@ -85,7 +86,13 @@ const obstacleWords = () => ({
 
 function Answer({ of: x }: { of: BridgeState }) {
   if (x.nacosStopped)
-    return <State kind="idle">{t("The move is finished, and Nacos doesn't answer.")}</State>;
+    return (
+      <State kind="idle">
+        {t(
+          "The move is finished, and Nacos doesn't answer. If you have stopped it, run nacre bridge remove.",
+        )}
+      </State>
+    );
   if (!x.canMove) return <State kind="warns">{t("Applications can't move yet.")}</State>;
   const canMove = t("Applications can move in either direction.");
   if (!x.canStop) return <State kind="idle">{`${canMove} ${t("Keep Nacos running.")}`}</State>;
@@ -95,49 +102,78 @@ function Answer({ of: x }: { of: BridgeState }) {
   return <GoAhead>{`${canMove} ${canStop}`}</GoAhead>;
 }
 
+type Bridges = Joined<{ bridges: BridgeState[] }, { bridges: Report[] }>;
+
+const useBridges = () => useLive<Bridges>(path, { node: "all" });
+
+const reportsOf = (all: Bridges | undefined, name: string) =>
+  answersOf(all).flatMap(x => x.answer.bridges.filter(y => y.name === name));
+
+const conflictsOf = (reports: Report[]) => reports.flatMap(x => x.configurations?.conflicts ?? []);
+const keyOf = (x: Conflict) => `${x.namespaceId} ${x.groupName} ${x.dataId}`;
+const isSame = (a?: Conflict, b?: Conflict) => a?.nacre === b?.nacre && a?.nacos === b?.nacos;
+
 /** Decides about a configuration that was changed on both sides. */
-function Resolve({ bridge, conflict }: { bridge: string; conflict: Conflict }) {
-  const keep = async (outdated: string) => {
-    const { namespaceId, groupName, dataId } = conflict;
-    const fields = { name: bridge, namespaceId, groupName, dataId, outdated };
-    await change("POST", `${path}/configurations`, fields);
+function Keep({ name, first, side }: { name: string; first: Conflict; side: "nacre" | "Nacos" }) {
+  const { namespaceId, groupName, dataId } = first;
+  const find = (all?: Bridges) =>
+    conflictsOf(reportsOf(all, name)).find(x => keyOf(x) === keyOf(first));
+  const { answer } = useBridges();
+  const now = find(answer);
+  const act = async () => {
+    // The node accepts a decision about an old version, and then ignores it.
+    if (!isSame(find(await get(path, { node: "all" })), now)) throw new Outdated(dataId);
+    const outdated = side === "nacre" ? now!.nacos : now!.nacre;
+    await change("POST", `${path}/configurations`, {
+      name,
+      namespaceId,
+      groupName,
+      dataId,
+      outdated,
+    });
     say(sentence("{0} will be synced", dataId));
   };
-  const dialog = (side: "nacre" | "nacos") => {
-    const [kept, replaced] = side === "nacre" ? ["nacre", "Nacos"] : ["Nacos", "nacre"];
-    return (
-      <Ask
-        title={sentence("Keep the version in {0}?", kept)}
-        confirm={t("Keep")}
-        act={() => keep(side === "nacre" ? conflict.nacos : conflict.nacre)}
-      >
-        <div class="effect">
-          <p>{phrase("This overwrites {0} in {1}.", conflict.dataId, replaced)}</p>
-        </div>
-        <Command
-          text={`sudo nacre bridge resolve ${quoted(conflict.dataId)} --keep ${side}${optionsFor(conflict.namespaceId, conflict.groupName)}`}
-        />
-      </Ask>
-    );
-  };
   return (
-    <span class="row">
-      <AdminAct kind="tiny" onClick={() => openDialog(dialog("nacre"))}>
-        {t("Keep nacre's…")}
-      </AdminAct>
-      <AdminAct kind="tiny" onClick={() => openDialog(dialog("nacos"))}>
-        {t("Keep Nacos'…")}
-      </AdminAct>
-    </span>
+    <Ask
+      title={sentence("Keep the version in {0}?", side)}
+      confirm={t("Keep")}
+      isReady={!!now}
+      act={act}
+    >
+      <div class="effect">
+        <p>{phrase("This overwrites {0} in {1}.", dataId, side === "nacre" ? "Nacos" : "nacre")}</p>
+        {answer && !isSame(now, first) && (
+          <p class="warns">
+            {now
+              ? t("It has changed again. Check both versions first.")
+              : t("This conflict is no longer reported.")}
+          </p>
+        )}
+      </div>
+      <Command
+        text={`sudo nacre bridge resolve ${quoted(dataId)} --keep ${side.toLowerCase()}${optionsFor(namespaceId, groupName)}`}
+      />
+    </Ask>
   );
 }
+
+const Resolve = (props: { name: string; first: Conflict }) => (
+  <span class="row">
+    <AdminAct kind="tiny" onClick={() => openDialog(<Keep {...props} side="nacre" />)}>
+      {t("Keep nacre's…")}
+    </AdminAct>
+    <AdminAct kind="tiny" onClick={() => openDialog(<Keep {...props} side="Nacos" />)}>
+      {t("Keep Nacos'…")}
+    </AdminAct>
+  </span>
+);
 
 const Conflicts = ({ bridge, rows }: { bridge: string; rows: Conflict[] }) => (
   <Section title={t("Conflicts")}>
     <Table
       label={t("Conflicts")}
       rows={rows}
-      keyOf={y => `${y.namespaceId} ${y.groupName} ${y.dataId}`}
+      keyOf={keyOf}
       columns={[
         {
           title: t("Configuration"),
@@ -145,7 +181,7 @@ const Conflicts = ({ bridge, rows }: { bridge: string; rows: Conflict[] }) => (
         },
         { title: t("Group"), cell: y => y.groupName },
         { title: t("Namespace"), cell: y => <Namespace id={y.namespaceId} /> },
-        { title: "", kind: "number", cell: y => <Resolve bridge={bridge} conflict={y} /> },
+        { title: "", kind: "number", cell: y => <Resolve name={bridge} first={y} /> },
       ]}
     />
   </Section>
@@ -227,9 +263,6 @@ const Pause = ({ name }: { name: string }) => (
   </Ask>
 );
 
-const useBridges = () =>
-  useLive<Joined<{ bridges: BridgeState[] }, { bridges: Report[] }>>(path, { node: "all" });
-
 /** Follows the nodes, because they remove all that they hold at the time. */
 function Accept({ name }: { name: string }) {
   const x = useBridges().answer?.joined?.bridges.find(y => y.name === name);
@@ -263,7 +296,7 @@ function Bridge({ of: x, reports }: { of: BridgeState; reports: Report[] }) {
   const { answer: full, refusal } = useLive<BridgeState>(`${path}/verdict`, { name: x.name });
   // The full verdict is read less often, so it must not hide a newer obstacle.
   const verdict = full && (full.nacosStopped || full.canMove === x.canMove) ? full : x;
-  const conflicts = reports.flatMap(y => y.configurations?.conflicts ?? []);
+  const conflicts = conflictsOf(reports);
   const differences = reports.flatMap(y => y.services?.comparison?.differences ?? []);
   const resume = () =>
     void setPaused(x.name, false).then(
@@ -312,7 +345,6 @@ function Bridge({ of: x, reports }: { of: BridgeState; reports: Report[] }) {
 export const BridgesPage: Page = () => {
   const known = useBridges();
   const bridges = known.answer?.joined?.bridges;
-  const reports = answersOf(known.answer).flatMap(x => x.answer.bridges);
   return (
     <>
       <Head
@@ -327,7 +359,7 @@ export const BridgesPage: Page = () => {
       {!known.answer && <Waiting of={known} />}
       {!bridges?.length && <Gaps of={known.answer} />}
       {bridges?.map(x => (
-        <Bridge key={x.name} of={x} reports={reports.filter(y => y.name === x.name)} />
+        <Bridge key={x.name} of={x} reports={reportsOf(known.answer, x.name)} />
       ))}
       <Terminal
         commands={

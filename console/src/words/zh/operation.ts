@@ -177,7 +177,8 @@ export const operation: Readonly<Record<string, string>> = {
   "Clients that still use Nacos: {0}": "还有 {0} 个客户端在使用 Nacos。",
   "{1} doesn't say who still uses it: {2}": "无法得知谁还在使用 {1}：{2}",
   "Access is not protected: {2}": "访问未受保护：{2}",
-  "The move is finished, and Nacos doesn't answer.": "迁移已完成，Nacos 没有响应。",
+  "The move is finished, and Nacos doesn't answer. If you have stopped it, run nacre bridge remove.":
+    "迁移已完成，Nacos 没有响应。如果已停止 Nacos，请执行 nacre bridge remove。",
   "Applications can't move yet.": "应用暂时还不能迁移。",
   "Keep Nacos running.": "请保持 Nacos 运行。",
   "Nacos has prompts, skills or AgentSpecs. nacre bridge ai copies them, and nacre bridge finish compares them.":
@@ -189,6 +190,8 @@ export const operation: Readonly<Record<string, string>> = {
   "{0} will be synced": "{0} 将在两侧保持一致",
   "Keep the version in {0}?": "保留 {0} 中的版本？",
   Keep: "保留",
+  "It has changed again. Check both versions first.": "它又被修改了，请先检查两侧的版本。",
+  "This conflict is no longer reported.": "节点已不再报告此冲突。",
   "This overwrites {0} in {1}.": "它将替换 {1} 中 {0} 的内容。",
   "Keep nacre's…": "保留 nacre 的…",
   "Keep Nacos'…": "保留 Nacos 的…",
