@@ -37,6 +37,13 @@ std::map<std::string, std::string> parts_of_version(ai::resource_kind kind, cons
   return all;
 }
 
+/// A few odd bytes must not hide a text from the approver.
+bool looks_binary(std::string_view x) {
+  auto controls = std::ranges::count_if(
+    x, [](char c) { return static_cast<unsigned char>(c) < ' ' && !is_space(c); });
+  return controls * 20 > std::ssize(x) && !x.starts_with("#!");
+}
+
 std::string difference_of_part(const std::string& title, const std::string* before,
                                const std::string* after) {
   if (before && after && *before == *after)
@@ -47,9 +54,12 @@ std::string difference_of_part(const std::string& title, const std::string* befo
                             : !after ? "removed: "
                                      : "changed: ")
               + with_visible_characters(title) + '\n';
-  if (!is_valid_utf8(old) || !is_valid_utf8(next) || next.find('\0') != next.npos)
-    return head + "binary, with " + std::to_string(next.size()) + " bytes\n";
-  return head + line_diff(old, next);
+  if (after && looks_binary(next) && title != "SKILL.md" && title != "template")
+    return head + "binary, with " + std::to_string(next.size())
+           + " bytes. Download the draft to check it\n";
+  auto lines = after || !looks_binary(old) ? line_diff(looks_binary(old) ? "" : old, next) : "";
+  make_valid_utf8(lines);
+  return head + lines;
 }
 
 } // namespace

@@ -24,9 +24,9 @@ look look_of(std::uint32_t code) {
   constexpr range spaces[] = {
     {0x09, 0x0D},     {0x20, 0x20},     {0x85, 0x85},     {0xA0, 0xA0},     {0x1680, 0x1680},
     {0x2000, 0x200A}, {0x2028, 0x2029}, {0x202F, 0x202F}, {0x205F, 0x205F}, {0x3000, 0x3000}};
-  constexpr range invisible[] = {{0x80, 0x9F},     {0xAD, 0xAD},     {0x180E, 0x180E},
-                                 {0x200B, 0x200F}, {0x202A, 0x202E}, {0x2060, 0x206F},
-                                 {0xFEFF, 0xFEFF}};
+  constexpr range invisible[] = {{0x80, 0x9F},     {0xAD, 0xAD},      {0x180E, 0x180E},
+                                 {0x200B, 0x200F}, {0x202A, 0x202E},  {0x2060, 0x206F},
+                                 {0xFEFF, 0xFEFF}, {0xE0000, 0xE0FFF}};
   auto holds = [code](const range& x) { return code >= x.first && code <= x.last; };
   if (std::any_of(std::begin(spaces), std::end(spaces), holds))
     return look::space;
@@ -35,8 +35,8 @@ look look_of(std::uint32_t code) {
   return look::visible;
 }
 
-/// Returns the first character of `text`, which must not be empty. Invisible characters have at
-/// most three bytes in UTF-8, so longer sequences count as visible, as do bytes that are not UTF-8.
+/// Returns the first character of `text`, which must not be empty. Bytes that are not UTF-8 count
+/// as visible.
 character first_of(std::string_view text) {
   auto byte = [text](std::size_t i) -> std::uint32_t {
     return i < text.size() ? static_cast<unsigned char>(text[i]) : 0;
@@ -47,6 +47,9 @@ character first_of(std::string_view text) {
     x = {(byte(0) & 0x1F) << 6 | (byte(1) & 0x3F), 2};
   else if ((byte(0) & 0xF0) == 0xE0 && is_tail(1) && is_tail(2))
     x = {(byte(0) & 0x0F) << 12 | (byte(1) & 0x3F) << 6 | (byte(2) & 0x3F), 3};
+  else if ((byte(0) & 0xF8) == 0xF0 && is_tail(1) && is_tail(2) && is_tail(3))
+    x = {(byte(0) & 0x07) << 18 | (byte(1) & 0x3F) << 12 | (byte(2) & 0x3F) << 6 | (byte(3) & 0x3F),
+         4};
   else if (byte(0) >= 0x80)
     return x;
   x.kind = look_of(x.code);

@@ -242,3 +242,14 @@ def test_a_single_user_changes_none_of_their_configurations(run):
             check_equal(ai.configs(node), before, f"the configurations after the calls for {key}")
     for kind in WORD:
         check_nothing_unapproved(team.node, kind, "direct changes")
+
+
+def test_odd_bytes_and_invisible_characters_hide_nothing_from_the_approver(run):
+    team = Team(run)
+    files = skill("a", files={"run.sh": b"echo other # caf\xe9\n", "logo.png": bytes(range(256))})
+    files["SKILL.md"] += "Other steps\0\U000e0041\n".encode()
+    with team.acting("ann") as node:
+        data_of(upload(node, SKILLS, packed(files)))
+    shown = team.run("bob", "ai", "show", "skill/a")
+    for text in ("echo other", "Other steps?<U+E0041>", "logo.png\nbinary, with 256 bytes"):
+        check(text in shown, shown)
