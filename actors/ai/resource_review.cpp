@@ -90,6 +90,11 @@ void resource_change::pass_review() {
     if (old->state == version_state::draft)
       approve(x);
   }
+  for (std::size_t i = 0; before_ && next_ && i < before_->versions.size(); ++i)
+    if (const auto& x = before_->versions[i];
+        x.state != version_state::draft && !next_->find(x.version))
+      throw review_refusal(name_, "there is no room for a draft without deleting " + x.version
+                                    + ", which needs an exemption");
   plan_.is_reviewed = true;
   auto what = before_ ? request_in(*before_, next_) : "";
   if (what.empty())

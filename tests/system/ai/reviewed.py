@@ -253,3 +253,13 @@ def test_odd_bytes_and_invisible_characters_hide_nothing_from_the_approver(run):
     shown = team.run("bob", "ai", "show", "skill/a")
     for text in ("echo other", "Other steps?<U+E0041>", "logo.png\nbinary, with 256 bytes"):
         check(text in shown, shown)
+
+
+def test_no_draft_deletes_a_version_to_make_room(run):
+    team = Team(run)
+    for number in range(200):
+        data_of(change(team.node, "POST", PROMPT, "", "a", version=f"1.0.{number}", template="text"))
+    with team.acting("ann") as node:
+        data_of(change(node, "POST", PROMPT, "/offline", "a", version="1.0.7"))
+        status, text = change(node, "POST", PROMPT, "/draft", "a", template="text")
+    check(status == 403 and "without deleting 1.0.7" in text, text)
