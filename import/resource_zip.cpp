@@ -85,9 +85,9 @@ error describe_skill(uploaded_resource& x) {
             "the header of SKILL.md needs a name and a description"};
   if (!header->has_body)
     return {400, result_code::parameter_missing, "SKILL.md needs a text after its header"};
-  if (!is_skill_name(header->name) || header->name.find("--") != std::string::npos)
-    return invalid_upload("a skill's name has at most 64 lower-case letters, digits and single "
-                          "hyphens, and no hyphen at its ends");
+  if (!is_skill_name(header->name))
+    return invalid_upload("a skill's name has at most 64 lower-case letters, digits and hyphens, "
+                          "and no hyphen at its ends");
   x.name = header->name;
   x.description = header->description;
   json_document meta(text_of_file(x, "_meta.json"), json_numbers::exact);

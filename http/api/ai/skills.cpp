@@ -188,9 +188,14 @@ std::optional<reply> upload_package(http_call& c) {
   auto content = ai::version_content::of_files(std::exchange(upload.files, {}));
   // A small archive can be large while it waits for its commit: here, in the plan and in the log.
   auto memory = reserve_transfer(c, 1, 3 * content.size());
-  auto edit = [about, upload, memory, is_release, content = std::move(content),
+  auto edit = [about, upload, memory, is_release, is_skill = is_about_skills(c),
+               content = std::move(content),
                overwrites = c.form_bool_or("overwrite", false)](ai::resource_change& change) {
     auto& x = change.edit_or_create();
+    // The specification of skills forbids such names, but clients may depend on a stored one.
+    if (is_skill && x.versions.empty() && x.name.find("--") != std::string::npos)
+      throw ai::error{400, result_code::parameter_validate_error,
+                      "a skill's name can only have single hyphens"};
     x.description = upload.description;
     x.biz_tags = upload.biz_tags.empty() ? x.biz_tags : upload.biz_tags;
     auto next = about;
