@@ -231,10 +231,11 @@ configs::publish publish_of(const http_call& c, const config_event& x,
     auto entry = c.context().configs.table.find(x.key);
     auto* beta = entry ? entry->gray(beta_name) : nullptr;
     // With the same content and details, the change was about the clients.
-    bool keeps_clients =
-      beta && (x.before.md5 != x.after.md5 || std::ranges::any_of(detail_names, [&](auto* name) {
-                 return x.before.detail(name) != x.after.detail(name);
-               }));
+    bool has_other_details =
+      c.request.beta_ips.empty() && std::ranges::any_of(detail_names, [&](auto* name) {
+        return x.before.detail(name) != x.after.detail(name);
+      });
+    bool keeps_clients = beta && (x.before.md5 != x.after.md5 || has_other_details);
     again.beta_ips = c.optional("betaIps", keeps_clients ? beta->clients : c.request.beta_ips);
     if (again.beta_ips.empty())
       refuse_parameter("the history lacks the clients of beta versions: add a header betaIps");
