@@ -114,6 +114,13 @@ private:
     all_.push_back({std::string(name), false, std::move(node), std::move(what), std::move(remedy)});
   }
 
+  /// Only they may see all names. A peer asks with all rights, but on behalf of any user.
+  bool is_for_administrator() const {
+    const auto* x = call_.internal();
+    return call_.caller && call_.caller->is_admin
+           && !(x && x->is_relayed && x->caller.unrestricted);
+  }
+
   void check_persistent_instances() {
     auto count = node_.naming.unhealthy_persistent.load();
     if (count == 0)
@@ -122,8 +129,7 @@ private:
                   ? std::string("1 persistent instance fails its health check")
                   : std::to_string(count) + " persistent instances fail their health checks";
     std::string namespace_id = "NAMESPACE";
-    // Other users may not read every service, and a peer may ask on their behalf.
-    if (call_.caller ? call_.caller->is_admin : !node_.access.table.is_enabled()) {
+    if (call_.caller ? is_for_administrator() : !node_.access.table.is_enabled()) {
       auto views = node_.naming.directory.views_if(
         [](auto& x) { return x.kind == service_kind::persistent && x.unhealthy > 0; });
       auto first = std::ranges::min_element(views, {}, [](auto& x) {
@@ -339,7 +345,7 @@ private:
       warning("password-published", "",
               (count == 1 ? "1 user has" : std::to_string(count) + " users have")
                 + std::string(" the password from Nacos' examples, which everybody knows")
-                + (call_.caller && call_.caller->is_admin ? names : ""),
+                + (is_for_administrator() ? names : ""),
               "change it with nacre password USER, and in the applications that log in with it");
   }
 

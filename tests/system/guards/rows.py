@@ -7,7 +7,8 @@ from tests.harness.program import ROOT
 from tests.system.logins.namespaces import GRPC_TYPES, variants
 
 MAIN, CONSOLE = "main port", "console port"
-USER_MANAGEMENT = ("Users", "Roles", "Permissions", "Callers that would be refused")
+USER_MANAGEMENT = ("Users", "Roles", "Permissions", "Callers that would be refused",
+                   "Changes of users and roles in one step")
 
 
 @dataclass(frozen=True)
