@@ -55,16 +55,26 @@ bool waives(const call& c, const std::string& code) {
   return c.has("--yes") || std::ranges::count(split(c["--waive"], ','), code) > 0;
 }
 
-/// The parameters with which the node compares prompts and skills. Empty if it won't.
-fields login_to_compare(call& c, const json_value& verdict) {
-  if (verdict["hasAiResources"].boolean() != true || waives(c, ai_not_compared))
-    return {};
+bool has_obstacle(const std::string& json, const std::string& code) {
+  json_answer answer(json);
+  return std::ranges::any_of(answer.root()["obstacles"].elements(),
+                             [&](auto& x) { return x["code"].text() == code; });
+}
+
+/// Asks for the password of Nacos' administrator if the node needs it.
+/// @param login gets the parameters that were sent
+std::string all_obstacles(call& c, fields& login) {
   if (!c.has("--timeout"))
-    c.node().raise_timeout(1h); // it reads each version
-  if (verdict["username"].text().empty() && !c.has("--user"))
-    return {{"name", bridge_name(c)}};
-  auto login = nacos_administrator(c);
-  return login.back().second.empty() ? fields() : login;
+    c.node().raise_timeout(1h); // the node reads each version of each skill
+  bool skips_ai = waives(c, ai_not_compared);
+  auto path = std::string(bridges_path) + "/obstacles";
+  login = {{"name", bridge_name(c)}};
+  auto json =
+    c.node().send("POST", path, {login.front(), {"waive", skips_ai ? ai_not_compared : ""}});
+  if (skips_ai || !has_obstacle(json, ai_not_compared))
+    return json;
+  login = nacos_administrator(c);
+  return c.node().send("POST", path, login);
 }
 
 /// Warns of the obstacles that the user waives, and fails with all others.
@@ -80,25 +90,16 @@ fields require_no_obstacles(call& c, bool is_compared) {
       codes.insert(code);
     }
   };
-  json_answer verdict(verdict_of(c, bridge_name(c)));
-  auto login = login_to_compare(c, verdict.root());
-  bool is_known_as_not_compared = false;
-  for (auto& x : verdict.root()["obstacles"].elements()) {
-    is_known_as_not_compared = is_known_as_not_compared || x["code"].text() == "not-compared";
-    if (login.empty() || x["code"].text() != ai_not_compared)
-      add(x["code"].text(), obstacle_text(x));
-  }
-  if (auto trial = login; !login.empty()) {
-    trial.emplace_back("dryRun", "true");
-    json_answer compared(c.node().send("POST", std::string(bridges_path) + "/ai", trial));
-    for (auto& x : compared.root()["obstacles"].elements())
-      add(x["code"].text(), obstacle_text(x));
-    c.out << lines_of_texts(compared.root()["unreleased"], "stays behind: ");
-  }
-  if (!is_compared && !is_known_as_not_compared)
+  fields login;
+  auto json = all_obstacles(c, login);
+  json_answer found(json);
+  for (auto& x : found.root()["obstacles"].elements())
+    add(x["code"].text(), obstacle_text(x));
+  c.out << lines_of_texts(found.root()["notes"], "");
+  if (!is_compared && !has_obstacle(json, "not-compared"))
     add("not-compared", "not-compared: the comparison has not ended, see nacre bridge status");
   if (codes.empty())
-    return login.empty() ? fields{{"name", bridge_name(c)}} : login;
+    return login;
   std::cerr << "nacre: the move has obstacles:" << texts << std::endl;
   throw failure("not finished. To finish anyway, use --waive " + printable(join_list(codes, ","))
                   + ", or --yes for all",

@@ -252,12 +252,16 @@ void resource_change::update_latest_prompt() {
       ? std::make_unique<const stored_object>(std::make_shared<const std::string>(added->second))
     : version.empty() ? nullptr
                       : plan_.read(name_.key_of(version));
+  auto known = plan_.find(*key);
+  // Beside a mere draft, it may be an ordinary configuration.
+  if (!stored && is_from_nacos && known && known->formal.detail("appName") != name_.id())
+    return;
   if (!stored)
     return plan_.remove(*key);
   json_writer out;
   write_prompt(out.begin_object(), name_.name, stored->root(), hex_md5(*stored->text));
   auto json = out.end_object().take();
-  if (auto known = plan_.find(*key); !known || known->formal.md5 != hex_md5(json))
+  if (!known || known->formal.md5 != hex_md5(json))
     plan_.publish(*key, std::move(json), name_.id(), "");
 }
 

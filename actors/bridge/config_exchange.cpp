@@ -5,8 +5,6 @@
 #include "actors/bridge/bridge_node.hpp"
 #include "actors/configs/read_config.hpp"
 #include "protocol/access/crypto.hpp"
-#include "protocol/ai/nacos_files.hpp"
-#include "protocol/ai/resource.hpp"
 #include "protocol/bridge/config_sides.hpp"
 
 namespace nacre {
@@ -131,14 +129,16 @@ void config_exchange::fail(const config_key& key, const std::string& why) {
 /// The parts of prompts and skills must only change together, and neither side can use those of the
 /// other. Without a prompt of its name, `KEY.json` is an ordinary configuration.
 bool config_exchange::is_exchanged(const config_key& key) const {
-  constexpr std::string_view ending = ".json";
   if (ai::is_internal(key))
     return false;
-  if (key.group != ai::latest_prompts_group || !key.data_id.ends_with(ending))
+  auto prompt = ai::prompt_of(key);
+  if (!prompt)
     return true;
-  auto name = key.data_id.substr(0, key.data_id.size() - ending.size());
-  return !derived_there_.contains(key)
-         && !find(ai::resource_name(ai::resource_kind::prompt, key.namespace_id, name).key());
+  // A mere draft has not replaced such a configuration.
+  auto ours = find(key);
+  bool is_derived_here =
+    find(prompt->key()) && (!ours || ours->formal.detail("appName") == prompt->id());
+  return !is_derived_here && !derived_there_.contains(key);
 }
 
 /// Also ends the synced state, so that no removal follows.
@@ -155,13 +155,12 @@ void config_exchange::forget(const config_key& key) {
 
 void config_exchange::take_resources(const nacos_inventory& found) {
   if (found.problem.empty()) {
-    derived_there_.clear();
+    derived_there_ = {};
     has_resources_there_ = false;
   }
   for (const auto& key : found.configs) {
     has_resources_there_ = has_resources_there_ || ai::belongs_to_resource(key);
-    if (auto derived = ai::latest_prompt_of(key))
-      derived_there_.insert(std::move(*derived));
+    derived_there_.add(key);
   }
 }
 

@@ -12,6 +12,7 @@
 #include "actors/bridge/config_requests.hpp"
 #include "actors/bridge/copy_import.hpp"
 #include "actors/bridge/nacos_inventory.hpp"
+#include "protocol/ai/nacos_files.hpp"
 
 namespace nacre {
 
@@ -141,8 +142,7 @@ private:
   std::map<config_key, std::string> failed_;
   std::set<config_key> kept_;
   std::set<config_key> in_both_tenants_;
-  /// The configurations that Nacos derives from its prompts.
-  std::set<config_key> derived_there_;
+  ai::derived_configs derived_there_;
   bool has_resources_there_ = false;
   config_removals removals_;
   std::set<std::pair<steady_time, config_key>> agenda_;

@@ -234,7 +234,7 @@ void service_bridge_state::on(const survey_nacos& msg) {
       return surveys.push_back(copy_nacos_ai(given));
     case survey_nacos::kind::uncopied:
       return surveys.push_back(
-        count_uncopied(given, i == links.end() ? 0 : i->second->from_nacos.working_server()));
+        list_uncopied(given, i == links.end() ? 0 : i->second->from_nacos.working_server()));
     case survey_nacos::kind::take_over:
     case survey_nacos::kind::take_over_anyway:
       if (i == links.end())

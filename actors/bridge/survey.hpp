@@ -90,7 +90,7 @@ std::unique_ptr<survey> check_nacos_login(const survey::start& x);
 std::unique_ptr<survey> list_nacos_clients(const survey::start& x);
 std::unique_ptr<survey> copy_nacos_users(const survey::start& x);
 std::unique_ptr<survey> copy_nacos_ai(const survey::start& x);
-std::unique_ptr<survey> count_uncopied(const survey::start& x, std::size_t server);
+std::unique_ptr<survey> list_uncopied(const survey::start& x, std::size_t server);
 std::unique_ptr<survey> take_over(const survey::start& x, std::size_t server,
                                   synced_settings synced);
 

@@ -9,35 +9,42 @@ namespace nacre {
 
 namespace {
 
-class uncopied_count final : public survey {
+class uncopied_list final : public survey {
 public:
-  uncopied_count(const start& x, std::size_t server) : survey(x) {
+  uncopied_list(const start& x, std::size_t server) : survey(x) {
     read_config_names(requests_.pages_of(server), namespaces_in_use(*node_),
                       [this](const nacos_inventory& found) { report(found); });
   }
 
 private:
   void report(const nacos_inventory& found) const {
-    std::set<config_key> left(found.configs.begin(), found.configs.end());
-    left.insert(found.in_tenant_public.begin(), found.in_tenant_public.end());
-    for (const auto& key : found.configs)
-      if (auto derived = ai::latest_prompt_of(key))
-        left.erase(*derived);
+    std::set<config_key> all(found.configs.begin(), found.configs.end());
+    all.insert(found.in_tenant_public.begin(), found.in_tenant_public.end());
+    ai::derived_configs derived;
+    for (const auto& key : all)
+      derived.add(key);
     auto state = node_->bridges.state.get();
     auto synced = state->synced.find(order_.link.name);
-    std::erase_if(left, [&](auto& key) {
-      return ai::is_internal(key) || node_->configs.table.find(key)
-             || (synced != state->synced.end() && synced->second.contains(key));
-    });
+    std::vector<std::string> uncopied;
+    for (const auto& key : all) {
+      bool is_known = node_->configs.table.find(key)
+                      || (synced != state->synced.end() && synced->second.contains(key));
+      // The comparison of prompts reports a missing one.
+      bool lacks_prompt =
+        derived.contains(key) && !node_->configs.table.find(ai::prompt_of(key)->key());
+      if (!is_known && !lacks_prompt && !ai::is_internal(key))
+        uncopied.push_back(key.text());
+    }
     json_writer out;
-    finish(out.begin_object().field("problem", found.problem).field("uncopied", left.size()));
+    write_texts(out.begin_object().field("problem", found.problem), "uncopied", uncopied);
+    finish(out.field("hasAiResources", std::ranges::any_of(all, ai::belongs_to_resource)));
   }
 };
 
 } // namespace
 
-std::unique_ptr<survey> count_uncopied(const survey::start& x, std::size_t server) {
-  return std::make_unique<uncopied_count>(x, server);
+std::unique_ptr<survey> list_uncopied(const survey::start& x, std::size_t server) {
+  return std::make_unique<uncopied_list>(x, server);
 }
 
 } // namespace nacre

@@ -99,7 +99,7 @@ struct survey_nacos {
     ai,
     /// Reports what `ai` would change.
     preview_ai,
-    /// Counts the configurations that the bridge has never copied.
+    /// Lists the configurations that the bridge has never copied.
     uncopied,
     /// Takes over persistent instances and settings. Changes nothing if a part can't be read.
     take_over,

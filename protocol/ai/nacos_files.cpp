@@ -1,6 +1,5 @@
 #include "protocol/ai/nacos_files.hpp"
 
-#include "protocol/ai/resource.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre::ai {
@@ -17,11 +16,19 @@ std::string_view hex_after(std::string_view mark, std::string_view text) {
   return matches ? text.substr(mark.size()) : std::string_view();
 }
 
-/// The digits of the name in `enc.<name>__enc.<version>` (Nacos `NacosAiConfigKeyCodec`).
-std::string_view encoded_name_in(std::string_view rest) {
-  auto middle = rest.find("__");
-  bool has_version = middle != rest.npos && !hex_after("__enc.", rest.substr(middle)).empty();
-  return has_version ? hex_after("enc.", rest.substr(0, middle)) : std::string_view();
+/// The name in `enc.<name>__enc.<version>` (Nacos `NacosAiConfigKeyCodec`), or in the earlier form
+/// `<name>__1.0.0`. Empty for other texts.
+std::string name_in_group(std::string_view rest) {
+  auto middle = rest.rfind("__");
+  if (middle == rest.npos)
+    return {};
+  auto name = rest.substr(0, middle), version = rest.substr(middle + 2);
+  if (hex_after("enc.", version).empty())
+    return std::string(is_plain_version(version) ? name : "");
+  std::string escaped;
+  for (auto digits = hex_after("enc.", name); digits.size() > 1; digits.remove_prefix(2))
+    escaped.append("%").append(digits.substr(0, 2));
+  return url_decoded(escaped).value_or("");
 }
 
 } // namespace
@@ -32,7 +39,7 @@ bool is_file_of_nacos(const config_key& x) {
     if (group.starts_with(start)) {
       auto rest = group.substr(start.size());
       // A group that would be too long has a hash instead.
-      return !encoded_name_in(rest).empty() || !hex_after("sha256.", rest).empty()
+      return !name_in_group(rest).empty() || !hex_after("sha256.", rest).empty()
              || (start == skill_files && x.data_id == "skill_index.json")
              || (start == agent_spec_files && x.data_id == "agentspec_index.json");
     }
@@ -40,9 +47,8 @@ bool is_file_of_nacos(const config_key& x) {
 }
 
 bool belongs_to_resource(const config_key& x) {
-  // The first releases with prompts didn't encode the names. The other side can also be a nacre.
-  return is_file_of_nacos(x) || x.group.starts_with(prompt_files)
-         || x.group.starts_with(agent_spec_files) || is_resource_group(x.group);
+  // The other side can also be a nacre.
+  return is_file_of_nacos(x) || is_resource_group(x.group);
 }
 
 bool is_internal(const config_key& x) {
@@ -51,19 +57,31 @@ bool is_internal(const config_key& x) {
          || (x.group == latest_prompts_group && !has_id_characters(x.data_id));
 }
 
-std::optional<config_key> latest_prompt_of(const config_key& part) {
-  std::string name;
-  if (part.group == resource_name::group_of(resource_kind::prompt)) {
-    name = part.data_id;
-  } else if (part.group.starts_with(prompt_files)) {
-    auto digits = encoded_name_in(std::string_view(part.group).substr(prompt_files.size()));
-    for (std::size_t i = 0; i < digits.size(); i += 2)
-      name.append("%").append(digits.substr(i, 2));
-    name = url_decoded(name).value_or("");
+void derived_configs::add(const config_key& listed) {
+  auto name = listed.group == resource_name::group_of(resource_kind::prompt) ? listed.data_id : "";
+  if (listed.group.starts_with(prompt_files) && is_file_of_nacos(listed)) {
+    name = name_in_group(std::string_view(listed.group).substr(prompt_files.size()));
+    if (name.empty())
+      namespaces_with_hashes_.insert(listed.namespace_id);
   }
-  return name.empty()
-           ? std::nullopt
-           : resource_name(resource_kind::prompt, part.namespace_id, name).key_of_latest();
+  if (!name.empty())
+    known_.insert({listed.namespace_id, latest_prompts_group, name + ".json"});
+}
+
+bool derived_configs::contains(const config_key& x) const {
+  // A shorter name fits into a group with any usual version.
+  constexpr std::size_t hashed_bytes_min = 40;
+  return known_.contains(x)
+         || (prompt_of(x) && x.data_id.size() >= hashed_bytes_min
+             && namespaces_with_hashes_.contains(x.namespace_id));
+}
+
+std::optional<resource_name> prompt_of(const config_key& x) {
+  constexpr std::string_view ending = ".json";
+  if (x.group != latest_prompts_group || !x.data_id.ends_with(ending))
+    return std::nullopt;
+  return resource_name(resource_kind::prompt, x.namespace_id,
+                       x.data_id.substr(0, x.data_id.size() - ending.size()));
 }
 
 } // namespace nacre::ai

@@ -1,8 +1,10 @@
 #pragma once
 
 #include <optional>
+#include <set>
+#include <string>
 
-#include "protocol/configs/config_entry.hpp"
+#include "protocol/ai/resource.hpp"
 
 /// The configurations in which Nacos stores the files of prompts, skills and AgentSpecs. Their
 /// states and labels are in its tables, so nacre can't serve them. Pure, any thread.
@@ -17,7 +19,20 @@ bool belongs_to_resource(const config_key& x);
 /// Whether the name alone shows that a bridge must not exchange it.
 bool is_internal(const config_key& x);
 
-/// For a part of a prompt, the configuration that has its latest version.
-std::optional<config_key> latest_prompt_of(const config_key& part);
+/// The configurations in which Nacos keeps the latest versions of its prompts.
+class derived_configs {
+public:
+  /// @param listed any configuration of Nacos
+  void add(const config_key& listed);
+  bool contains(const config_key& x) const;
+
+private:
+  std::set<config_key> known_;
+  /// Those with a prompt whose group only has the hash of its name.
+  std::set<std::string> namespaces_with_hashes_;
+};
+
+/// The prompt whose latest version this configuration would have.
+std::optional<resource_name> prompt_of(const config_key& x);
 
 } // namespace nacre::ai

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocol/configs/config_entry.hpp"
 #include "protocol/text/counted.hpp"
 
 namespace nacre {
@@ -99,12 +100,16 @@ void bridge_verdict::add_configs(const json_value& x) {
       {"conflicts",
        counted(conflicts_, "configuration") + " changed on both sides: see nacre bridge diff",
        conflicts_});
-  refused_configs_ = std::ssize(x["refused"].elements());
-  if (refused_configs_ > 0)
-    obstacles_.push_back({"configs-refused",
-                          counted(refused_configs_, "configuration")
-                            + " can't be copied to nacre: see nacre bridge diff",
-                          refused_configs_});
+  for (const auto* list : {"refused", "failed"})
+    for (auto& one : x[list].elements())
+      reported_configs_.insert(
+        config_key{one["namespaceId"].text(), one["groupName"].text(), one["dataId"].text()}
+          .text());
+  if (auto refused = std::ssize(x["refused"].elements()); refused > 0)
+    obstacles_.push_back(
+      {"configs-refused",
+       counted(refused, "configuration") + " can't be copied to nacre: see nacre bridge diff",
+       refused});
   // A node of 0.2.0 only reports the first one.
   for (auto& problem : x["problems"] ? x["problems"].elements() : std::vector{x["problem"]})
     if (!problem.text().empty())
@@ -132,6 +137,11 @@ void bridge_verdict::conclude() {
   can_move_ = obstacles_.empty();
 }
 
+verdict_obstacle bridge_verdict::ai_not_compared() {
+  return {"ai-not-compared", "Nacos has prompts, skills or AgentSpecs. nacre bridge ai copies "
+                             "them, and nacre bridge finish compares them"};
+}
+
 void bridge_verdict::add_clients(const json_value& report) {
   only_in_nacos_ = report["onlyInNacos"].integer();
   // After a finished move, this is the expected end, and explains all that the bridge can't do.
@@ -152,10 +162,8 @@ void bridge_verdict::add_clients(const json_value& report) {
          x["server"].text() + " doesn't say who still uses it: " + x["why"].text(), 0,
          x["server"].text(), x["why"].text()});
   }
-  if (has_ai_resources() && !is_finished_)
-    obstacles_.push_back(
-      {ai_not_compared, "Nacos has prompts, skills or AgentSpecs. nacre bridge ai copies them, and "
-                        "nacre bridge finish compares them"});
+  if (has_ai_resources_ && !is_finished_)
+    obstacles_.push_back(ai_not_compared());
   // Such instances were registered after the take-over, so they need another one.
   is_finished_ =
     is_finished_ && (is_nacos_stopped_ || report["persistentOnlyInNacos"].integer() == 0);
@@ -185,7 +193,6 @@ void bridge_verdict::write(json_writer& out) const {
   if (can_stop_)
     out.field("canStop", *can_stop_)
       .field("nacosStopped", is_nacos_stopped_)
-      .field("hasAiResources", has_ai_resources())
       .field("onlyInNacos", only_in_nacos_);
   write_obstacles(out, obstacles_);
   write_texts("servers", servers_);

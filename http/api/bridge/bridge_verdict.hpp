@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -24,13 +25,11 @@ public:
   /// Those for a move, and after `add_clients` also those for stopping Nacos.
   const std::vector<verdict_obstacle>& obstacles() const { return obstacles_; }
 
-  /// Whether Nacos still runs with prompts, skills or AgentSpecs. Only its administrator can
-  /// compare them, so they are this obstacle until the move is finished.
-  bool has_ai_resources() const { return has_ai_resources_ && !is_nacos_stopped_; }
-  static constexpr std::string_view ai_not_compared = "ai-not-compared";
+  /// Only the administrator of Nacos can compare prompts, skills and AgentSpecs.
+  static verdict_obstacle ai_not_compared();
 
-  /// The configurations that the bridge knows of, and can't copy.
-  std::int64_t blocked_configs() const { return refused_configs_ + failed_configs_; }
+  /// Whether an obstacle is about this configuration. @param key as `config_key::text` writes it
+  bool reports(const std::string& key) const { return reported_configs_.contains(key); }
 
   /// Writes the fields, without braces.
   void write(json_writer& out) const;
@@ -74,7 +73,7 @@ private:
   std::optional<std::int64_t> equal_configs_;
   std::int64_t conflicts_ = 0;
   std::int64_t failed_configs_ = 0;
-  std::int64_t refused_configs_ = 0;
+  std::set<std::string> reported_configs_;
   std::int64_t kept_configs_ = 0;
   /// The age of the last complete comparison of each kind.
   std::optional<std::int64_t> services_age_ms_;

@@ -8,6 +8,7 @@
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/bridge/bridge_verdict.hpp"
+#include "http/api/bridge/last_look.hpp"
 #include "http/server/relay.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/bridge/server_url.hpp"
@@ -279,69 +280,35 @@ std::optional<reply> show_verdict(http_call& c) {
   return std::nullopt;
 }
 
-/// The last steps of a move. Any thread.
-struct move_end {
-  node_context_ptr node;
-  survey_nacos order;
-  bridge_link administrator;
-  std::string waived;
-  std::int64_t blocked_configs = 0;
+bool is_waived(const std::string& codes, std::string_view code) {
+  return std::ranges::count(split(codes, ','), code) > 0;
+}
 
-  bool is_waived(std::string_view code) const {
-    return std::ranges::count(split(waived, ','), code) > 0;
-  }
+void with_all_obstacles(http_call& c, const bridge_link& link, const ticket_ptr& answer,
+                        decltype(last_look::done) then) {
+  last_look look{c.env.context, link,   link_as_administrator(c),
+                 c.asked_by(),  answer, std::move(then)};
+  bool can_log_in = look.administrator->username.empty() || !look.administrator->password.empty();
+  if (is_waived(std::string(c.optional("waive")), bridge_verdict::ai_not_compared().code)
+      || !can_log_in)
+    look.administrator.reset();
+  with_verdict(c, link, answer, [look](auto& verdict, auto) { look.start(verdict); });
+}
 
-  void compare_resources(const bridge_verdict& verdict) const {
-    bool can_read = administrator.username.empty() || !administrator.password.empty();
-    if (!verdict.has_ai_resources() || !can_read || is_waived(bridge_verdict::ai_not_compared))
-      return look_for_new_configs(verdict.obstacles());
-    auto add = [self = *this, known = verdict.obstacles()](const outcome& compared) {
-      if (!compared.ok())
-        return complete(self.order.answer, compared);
-      auto all = known;
-      std::erase_if(all, [](auto& x) { return x.code == bridge_verdict::ai_not_compared; });
-      json_answer report(compared.text);
-      for (auto& x : report.root()["obstacles"].elements())
-        all.push_back({x["code"].string().value_or(""),
-                       x["text"].text(),
-                       x["count"].integer(),
-                       {},
-                       x["detail"].text()});
-      self.look_for_new_configs(std::move(all));
-    };
-    caf::anon_send(
-      node->bridges.services.get(),
-      survey_nacos{survey_nacos::kind::preview_ai, administrator, order.by, ticket_for(add)});
-  }
-
-  /// The last comparison is older than the request.
-  void look_for_new_configs(std::vector<verdict_obstacle> left) const {
-    std::erase_if(left, [this](auto& x) { return is_waived(x.code); });
-    if (!left.empty() || is_waived("not-compared"))
-      return decide(left);
-    auto check = [self = *this](const outcome& listed) {
-      json_answer report(listed.text);
-      auto problem = listed.ok() ? report.root()["problem"].text() : listed.text;
-      if (problem.empty() && report.root()["uncopied"].integer() <= self.blocked_configs)
-        return self.decide({});
-      self.decide({{"not-compared",
-                    problem.empty() ? "Nacos has new configurations, try again in half a minute"
-                                    : "the configurations of Nacos can't be listed: " + problem}});
-    };
-    caf::anon_send(
-      node->bridges.services.get(),
-      survey_nacos{survey_nacos::kind::uncopied, order.link, order.by, ticket_for(check)});
-  }
-
-  void decide(const std::vector<verdict_obstacle>& left) const {
-    if (left.empty())
-      return caf::anon_send(node->bridges.services.get(), order);
+std::optional<reply> list_all_obstacles(http_call& c) {
+  c.audit = audited::refusals;
+  auto link = named_link(c);
+  auto answer = c.later(report_or_error);
+  with_all_obstacles(c, link, answer, [answer](const auto& all, const auto& notes) {
     json_writer out;
-    out.begin_object().field("error", join_list(left, "; ", [](auto& x) { return x.text; }));
-    write_obstacles(out, left);
-    complete(order.answer, {ec::config_conflict, out.end_object().take()});
-  }
-};
+    write_obstacles(out.begin_object(), all);
+    out.key("notes").begin_array();
+    for (const auto& x : notes)
+      out.string(x);
+    complete(answer, {ec::none, out.end_array().end_object().take()});
+  });
+  return std::nullopt;
+}
 
 std::optional<reply> take_over_services(http_call& c) {
   using enum survey_nacos::kind;
@@ -354,15 +321,18 @@ std::optional<reply> take_over_services(http_call& c) {
     result.status = x.code == ec::config_conflict ? 409 : result.status;
     return result;
   });
-  move_end end{c.env.context,
-               {take_over, link, c.asked_by(), answer},
-               link_as_administrator(c),
-               std::string(c.optional("waive"))};
-  with_verdict(c, link, answer, [end](auto& verdict, auto) {
-    auto next = end;
-    next.blocked_configs = verdict.blocked_configs();
-    next.compare_resources(verdict);
-  });
+  auto decide = [node = c.env.context, order = survey_nacos{take_over, link, c.asked_by(), answer},
+                 waived = std::string(c.optional("waive"))](std::vector<verdict_obstacle> left,
+                                                            const auto&) {
+    std::erase_if(left, [&](auto& x) { return is_waived(waived, x.code); });
+    if (left.empty())
+      return caf::anon_send(node->bridges.services.get(), order);
+    json_writer out;
+    out.begin_object().field("error", join_list(left, "; ", [](auto& x) { return x.text; }));
+    write_obstacles(out, left);
+    complete(order.answer, {ec::config_conflict, out.end_object().take()});
+  };
+  with_all_obstacles(c, link, answer, std::move(decide));
   return std::nullopt;
 }
 
@@ -384,6 +354,8 @@ std::vector<api_call> bridge_calls() {
      call_details{.join = join_bridges}},
     {get, "/nacre/admin/bridges/verdict", main_api, show_verdict, own, needs_admin, cost::survey,
      "Whether applications can move and Nacos can be stopped, with all obstacles"},
+    {post, "/nacre/admin/bridges/obstacles", main_api, list_all_obstacles, own, needs_admin,
+     cost::survey, "What would keep the move from finishing now. Changes nothing"},
     {post, "/nacre/admin/bridges", main_api, add_bridge, own, needs_admin, cost::survey,
      "Adds a bridge, or changes its settings"},
     {put, "/nacre/admin/bridges", main_api, pause_bridge, own, needs_admin, cost::small,

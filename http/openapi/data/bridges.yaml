@@ -21,7 +21,8 @@ parameters:
   password.compares:
     type: string
     format: password
-    description: The password of that user, with which `complete` compares prompts, skills and AgentSpecs.
+    description: The password of that user, with which the node compares prompts, skills and AgentSpecs.
+  waive.comparison: {type: string, description: "With `ai-not-compared`, they are not compared."}
   removalsId: {type: string, description: The value from a dry run. It confirms the removals that were shown.}
   removalsId.unused: {type: string, hidden: true, description: Has no effect in this call.}
   complete:
@@ -42,9 +43,6 @@ schemas:
       nacosStopped:
         type: boolean
         description: The move is finished, and no server of Nacos answers. Only in `getBridgeVerdict`.
-      hasAiResources:
-        type: boolean
-        description: Nacos has prompts, skills or AgentSpecs. Only in `getBridgeVerdict`.
       onlyInNacos:
         type: integer
         description: Instances that would disappear from nacre with the bridge. Only in `getBridgeVerdict`.
@@ -103,6 +101,10 @@ operations:
     description: Each call asks all nodes of nacre and of Nacos.
     parameters: [name!]
     returns: {$ref: BridgeVerdict}
+  - routes:
+      POST /nacre/admin/bridges/obstacles: listBridgeObstacles
+    description: Besides the verdict, it lists the configurations of Nacos, and compares its prompts, skills and AgentSpecs.
+    parameters: [name!, username.admin, password.compares, waive.comparison]
   - routes:
       POST /nacre/admin/bridges: setBridge
     description: >-

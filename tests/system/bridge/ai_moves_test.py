@@ -136,6 +136,9 @@ def test_similar_names_of_users_are_exchanged(run):
         move.node.publish(data_id, "ours", group=group)
         wait_for(lambda: content(move.nacos, data_id, group) == "ours", f"Nacos has the change of {group}@@{data_id}")
     has(commands.run(move.node, "ai", "clean"), "removed 0 configurations")
+    data_of(change(move.node, "POST", PROMPT, "/draft", "plain", template="Trial"))
+    move.nacos.publish("plain.json", "newer", group=LATEST_PROMPTS)
+    wait_for(lambda: content(move.node, "plain.json") == "newer", "a draft of that name doesn't stop the exchange")
 
 
 def test_a_trial_of_a_prompt_in_nacre_never_reaches_nacos(run):
@@ -206,6 +209,25 @@ def test_finish_refuses_a_missing_or_stale_copy(run):
     move.copy(ALL)
     check("run nacre bridge ai" not in check_finishes(move), "a reminder after the comparison")
     check_same(move.node, move.nacos, (SKILLS, "pdf"), (PROMPT, "support"), (PROMPT, "new"))
+
+
+def test_finish_finds_resources_that_the_bridge_has_not_listed(run):
+    move = AiMove(run)
+    move.add_bridge()
+    move.command("pause")
+    move.model.release(SKILLS, "pdf", skill("pdf"))
+    has(move.command("finish", "--waive", "paused,not-compared", status=UNHEALTHY), "ai-differences: ", "Skill pdf")
+
+
+def test_finish_names_an_ordinary_configuration_with_the_name_of_a_draft(run):
+    move = AiMove(run)
+    move.nacos.publish("plain.json", "ordinary", group=LATEST_PROMPTS)
+    data_of(change(move.nacos, "POST", PROMPT, "/draft", "plain", template="text"))
+    move.model.store_files(PROMPT, "plain", "0.0.1", {"content.json": b"text"})
+    move.add_bridge()
+    move.copy(ALL)
+    has(move.command("finish", status=UNHEALTHY), "plain.json", "--waive not-copied,")
+    move.command("finish", "--waive", "not-copied")
 
 
 def check_obstacle(run, code, cause, password=PASSWORD):

@@ -177,7 +177,7 @@ def test_a_take_over_waits_for_a_configuration_that_the_bridge_has_not_found_yet
     move.link.delay(SLOW_CONNECTION_S, path="dataId=new")
     move.nacos.publish("new", "text")
     status, answer = move.take_over()
-    check(status == 409 and codes_in(answer) <= {"not-compared", "copying"}, answer)
+    check(status == 409 and codes_in(answer) <= {"not-copied", "copying"}, answer)
     move.compare()
     wait_for(lambda: move.take_over()[0] == 200, "the take-over succeeds")
     check_equal(move.node.request("GET", CONFIGS, dataId="new", group="G"), (200, "text"), "the new configuration")
