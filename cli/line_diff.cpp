@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t diff_context_lines = 3;
 
-/// Beyond this, the search for common lines is skipped: all are shown as removed and added.
+/// Longer parts are split at a common line. Without one, all are shown as removed and added.
 constexpr std::size_t diff_cells_max = 4'000'000;
 
 struct diff_line {
@@ -64,7 +64,23 @@ void add_edits(std::vector<diff_line>& out, line_span a, line_span b) {
   add_lines(out, '+', b.subspan(j));
 }
 
-std::vector<diff_line> edits_of(line_span a, line_span b) {
+void add_difference(std::vector<diff_line>& out, line_span a, line_span b);
+
+/// Splits both at a line near the middle of `a` that `b` has only once. @returns whether there is
+/// one
+bool add_halves(std::vector<diff_line>& out, line_span a, line_span b) {
+  constexpr std::size_t tries_max = 50;
+  for (auto i = a.size() / 2; i < std::min(a.size(), a.size() / 2 + tries_max); ++i)
+    if (std::ranges::count(b, a[i]) == 1) {
+      auto j = static_cast<std::size_t>(std::ranges::find(b, a[i]) - b.begin());
+      add_difference(out, a.first(i), b.first(j));
+      add_difference(out, a.subspan(i), b.subspan(j));
+      return true;
+    }
+  return false;
+}
+
+void add_difference(std::vector<diff_line>& out, line_span a, line_span b) {
   auto shorter = std::min(a.size(), b.size());
   std::size_t head = 0;
   while (head < shorter && a[head] == b[head])
@@ -72,11 +88,13 @@ std::vector<diff_line> edits_of(line_span a, line_span b) {
   std::size_t tail = 0;
   while (head + tail < shorter && a[a.size() - 1 - tail] == b[b.size() - 1 - tail])
     ++tail;
-  std::vector<diff_line> all;
-  add_lines(all, ' ', a.first(head));
-  add_edits(all, a.subspan(head, a.size() - head - tail), b.subspan(head, b.size() - head - tail));
-  add_lines(all, ' ', a.last(tail));
-  return all;
+  add_lines(out, ' ', a.first(head));
+  auto old = a.subspan(head, a.size() - head - tail),
+       next = b.subspan(head, b.size() - head - tail);
+  if ((old.size() + 1) * (next.size() + 1) <= diff_cells_max || old.size() < 2
+      || !add_halves(out, old, next))
+    add_edits(out, old, next);
+  add_lines(out, ' ', a.last(tail));
 }
 
 std::string shown_line(const diff_line& x) {
@@ -95,7 +113,8 @@ std::string shown_line(const diff_line& x) {
 std::string line_diff(std::string_view before, std::string_view after) {
   auto old_lines = lines_with_breaks(before);
   auto new_lines = lines_with_breaks(after);
-  auto all = edits_of(old_lines, new_lines);
+  std::vector<diff_line> all;
+  add_difference(all, old_lines, new_lines);
   std::string text;
   std::size_t line = 0; // in the new text
   bool skips = true;

@@ -31,4 +31,14 @@ TEST_CASE("long texts that differ everywhere are compared without a search") {
   CHECK(text.find("- a\n+ b\n") == text.rfind("- a\n"));
 }
 
+TEST_CASE("two distant changes in a long text are two changes") {
+  std::string middle;
+  for (int i = 0; i < 50'000; ++i)
+    middle += "line " + std::to_string(i) + '\n';
+  auto shown = nacre::cli::line_diff("a\n" + middle + "b\n", "c\nd\n" + middle + "e\n");
+  CHECK(shown
+        == "@ line 1\n- a\n+ c\n+ d\n  line 0\n  line 1\n  line 2\n@ line 50000\n"
+           "  line 49997\n  line 49998\n  line 49999\n- b\n+ e\n");
+}
+
 TEST_SUITE_END();
