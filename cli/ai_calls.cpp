@@ -25,9 +25,10 @@ ai::resource_name resource_in_argument(const call& c) {
 
 /// By their titles.
 std::map<std::string, std::string> parts_of_version(ai::resource_kind kind, const json_value& x) {
+  if (kind == ai::resource_kind::prompt && x["variables"].is_array())
+    return {{"template", x["template"].text()}, {"variables", json_text(x["variables"]) + '\n'}};
   if (kind == ai::resource_kind::prompt)
-    return {{"template", x["template"].text()},
-            {"variables", x["variables"].is_array() ? json_text(x["variables"]) : ""}};
+    return {{"template", x["template"].text()}};
   auto files = ai::files_in_answer(kind, x);
   if (!files)
     throw failure("the files of the version can't be read");

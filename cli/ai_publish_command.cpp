@@ -17,14 +17,23 @@ namespace {
 
 namespace fs = std::filesystem;
 
+bool holds_secrets(const std::string& file) {
+  return (file == ".env" || file.starts_with(".env.")) && !file.ends_with(".example")
+         && !file.ends_with(".sample") && !file.ends_with(".template");
+}
+
 /// A link could bring any file of this machine to all clients.
 std::vector<packed_file> files_of_resource(const fs::path& folder) {
   std::vector<packed_file> all;
   std::size_t bytes = 0;
   for (fs::recursive_directory_iterator i(folder), end; i != end; ++i) {
     auto path = i->path().lexically_relative(folder).string();
-    if (i->path().filename() == ".git")
+    if (auto name = i->path().filename().string(); name == ".git" || name == "__pycache__")
       i.disable_recursion_pending();
+    else if (holds_secrets(name))
+      throw failure(
+        printable(path)
+        + " may have secrets, and all clients would get it. Remove it, or publish a ZIP archive");
     else if (i->is_symlink() || i->is_other() || !is_valid_utf8(path))
       throw failure(printable(path) + " is a link or a special file, or its name is not UTF-8");
     else if (!i->is_directory())
@@ -37,12 +46,9 @@ std::vector<packed_file> files_of_resource(const fs::path& folder) {
   return all;
 }
 
-/// From a folder, an archive or the main file.
 std::string archive_of_resource(const call& c, const ai::resource_name& name) {
   bool is_folder = fs::is_directory(c["FILE"]);
   auto bytes = is_folder ? write_plain_zip(files_of_resource(c["FILE"])) : read_content(c["FILE"]);
-  if (!bytes.starts_with("PK"))
-    bytes = write_plain_zip({{std::string(ai::row_of(name.kind).main_file), std::move(bytes)}});
   auto read = ai::read_resource_zip(name.kind, bytes, packed_file_bytes_max);
   if (const auto* wrong = std::get_if<ai::error>(&read))
     throw failure(with_visible_characters(wrong->text));
@@ -64,10 +70,13 @@ ai::resource resource_if_any(call& c, const named_resource& named) {
   }
 }
 
-void send_prompt(call& c, const named_resource& named, const ai::resource& known) {
-  auto text = read_content(c["FILE"]);
-  if (!is_valid_utf8(text))
-    throw failure("the template is not UTF-8, so nothing was published");
+/// @returns the new version
+std::string send_prompt(call& c, const named_resource& named, const ai::resource& known) {
+  constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
+  auto text = fs::is_directory(c["FILE"]) ? "" : read_content(c["FILE"]);
+  text.erase(0, text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0);
+  if (is_blank(text) || !is_valid_utf8(text))
+    throw failure("a prompt needs a file with a text in UTF-8, so nothing was published");
   auto variables = c["--variables"];
   if (const auto* latest = known.latest(); latest && !c.has("--variables")) {
     json_answer stored(named.get("/version", {{"version", latest->version}}));
@@ -79,6 +88,16 @@ void send_prompt(call& c, const named_resource& named, const ai::resource& known
   if (!c.has("--draft"))
     all.emplace_back("ifVersion", version_at(known, ai::latest_label));
   named.send("POST", c.has("--draft") ? "/draft" : "", std::move(all));
+  return version;
+}
+
+/// @returns the new version. Nothing for a draft, which is all that a node of 0.2.0 makes
+std::string send_files(call& c, const named_resource& named) {
+  fields all{{"commitMsg", c["--message"]}, {"online", c.has("--draft") ? "false" : "true"}};
+  json_answer answer(
+    c.node().upload(named.path("/upload"), named.with(all), archive_of_resource(c, named.name)));
+  auto text = answer.root()["data"].text();
+  return text == named.name.name ? "" : text;
 }
 
 void publish_ai_resource(call& c) {
@@ -91,21 +110,12 @@ void publish_ai_resource(call& c) {
   if (known.draft() && c.has("--draft"))
     throw failure("there is already the draft " + known.draft()->version
                   + ". Submit it, or delete it with nacre ai remove --draft");
-  if (is_prompt)
-    send_prompt(c, named, known);
-  else
-    c.node().upload(
-      named.path("/upload"),
-      named.with({{"commitMsg", c["--message"]}, {"online", c.has("--draft") ? "false" : "true"}}),
-      archive_of_resource(c, named.name));
-  // A node of 0.2.0 only makes drafts of uploads.
+  auto version = is_prompt ? send_prompt(c, named, known) : send_files(c, named);
+  if (!version.empty() && !c.has("--draft"))
+    return named.report("published: " + c["RESOURCE"] + ' ' + version);
   auto now = named.read();
-  auto added = std::ranges::find_if(now.versions, [&](auto& x) { return !known.find(x.version); });
-  if (added == now.versions.end())
-    throw failure("the version was stored, but somebody else has deleted it");
-  bool is_draft = added->state == ai::version_state::draft;
-  named.report((is_draft ? "draft: " : "published: ") + c["RESOURCE"] + ' ' + added->version
-               + (is_draft ? ". To release it, use nacre ai submit" : ""));
+  named.report("draft: " + c["RESOURCE"] + (now.draft() ? ' ' + now.draft()->version : "")
+               + ". To release it, use nacre ai submit");
 }
 
 } // namespace
@@ -115,8 +125,7 @@ void add_ai_publish_command(command_table& table) {
     table, "publish", "Adds a version, and makes it the latest.",
     {resource_argument(),
      {"FILE",
-      "The template of a prompt. Otherwise a folder, a ZIP archive, or only the main file. "
-      "Default: standard input.",
+      "The template of a prompt, or else a folder or a ZIP archive. Default: standard input.",
       true}},
     {{"--draft", "", "Only add a draft, which no client gets."},
      {"--message", "TEXT", "What has changed in this version."},

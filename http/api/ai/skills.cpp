@@ -208,7 +208,7 @@ std::optional<reply> upload_package(http_call& c) {
       if (is_release)
         change.publish(next.version, true);
     }
-    return json_string(upload.name);
+    return json_string(is_release ? next.version : upload.name);
   };
   return edit_resource(c, std::move(name), std::move(edit));
 }

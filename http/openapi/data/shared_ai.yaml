@@ -56,7 +56,7 @@ parameters:
   online.upload:
     type: boolean
     default: false
-    description: Puts the version online as the latest in the same step, and leaves a draft unchanged.
+    description: Puts the version online as the latest in the same step, and returns its number. A draft stays unchanged.
   scope.public:
     type: string
     example: PUBLIC

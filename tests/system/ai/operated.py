@@ -1,5 +1,6 @@
 """The commands `nacre ai`."""
 
+import concurrent.futures
 import json
 import re
 
@@ -110,14 +111,14 @@ def test_the_commands_for_an_agent_spec(run):
     check_life_cycle(run, SPECS)
 
 
-def test_a_file_a_folder_and_an_archive_are_published(run):
+def test_a_folder_and_an_archive_are_published(run):
     node = started(run)
     more = {"scripts/__init__.py": b"", "参考/data.bin": bytes(range(256))}
     for kind, main in ((SKILLS, ai.skill("tool", "")), (SPECS, ai.agent_spec("tool"))):
         [main_path], files = main, main | more
-        folder = written(run, files | {".git/config": b"private"})
+        folder = written(run, files | {".git/config": b"private", "scripts/__pycache__/a.pyc": b"cached"})
         archive = written(run, {"tool.zip": ai.packed(files, "tool/")}) / "tool.zip"
-        for source, wanted in ((folder / main_path, main), (folder, files), (archive, files)):
+        for source, wanted in ((folder, files), (archive, files)):
             command(node, "publish", f"{WORD[kind]}/tool", source)
             if kind == SKILLS:
                 check_equal(ai.downloaded(node, "tool"), wanted, f"the skill from {source}")
@@ -131,10 +132,19 @@ def test_a_prompt_keeps_its_variables_and_a_colleagues_draft(run):
     node, variables = started(run), [{"name": "n", "defaultValue": "3"}]
     command(node, "publish", "prompt/翻译", "--version", "1.0.0", "--variables", json.dumps(variables), text="一")
     command(node, "publish", "prompt/翻译", "--draft", text="二")
-    command(node, "publish", "prompt/翻译", text="三")
+    command(node, "publish", "prompt/翻译", text="\ufeff三")
     served = node.get(f"{ai.CLIENT}/prompt", promptKey="翻译")["data"]
     check_equal([served[x] for x in ("version", "template", "variables")], ["1.0.2", "三", variables], "the prompt")
     check_equal(ai.versions_of(node, PROMPT, "翻译")["1.0.1"], "draft", "the state of the draft")
+
+
+def test_each_of_several_publishers_learns_its_own_version(run):
+    node, texts = started(run), [f"text {x}" for x in "abcd"]
+    sources = [source_with(run, SKILLS, x) for x in texts]
+    with concurrent.futures.ThreadPoolExecutor(len(texts)) as threads:
+        outputs = list(threads.map(lambda x: command(node, "publish", "skill/tool", x), sources))
+    for text, output in zip(texts, outputs):
+        has(ai.served_text(node, SKILLS, "tool", version=re.search(r"tool (\S+)\. ", output)[1]), text)
 
 
 def test_wrong_files_publish_nothing(run):
@@ -146,7 +156,9 @@ def test_wrong_files_publish_nothing(run):
         ("skill/tool", written(run, ai.skill("other")), "these files have the name"),
         ("skill/tool", written(run, {}), "the folder is empty"),
         ("agentspec/tool", written(run, ai.skill("tool")), "manifest.json"),
-        ("prompt/tool", written(run, {"text": "你好".encode("gbk")}) / "text", "not UTF-8"),
+        ("prompt/tool", written(run, {"text": "你好".encode("gbk")}) / "text", "in UTF-8"),
+        ("skill/tool", written(run, ai.skill("tool")) / "SKILL.md", "not a ZIP file"),
+        ("skill/tool", written(run, ai.skill("tool", files={"app/.env": b"KEY=1"})), "app/.env may have secrets"),
     ):
         has(command(node, "publish", name, source, status=1), reason)
     command(node, "publish", "tool", text="text", status=WRONG_USAGE)

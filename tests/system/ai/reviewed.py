@@ -14,7 +14,7 @@ from tests.system.ai import as_configs
 from tests.system.ai import resources as ai
 from tests.system.ai.operated import digest_in, has, source_with
 from tests.system.ai.registry import data_of, started
-from tests.system.ai.resources import NAME, PROMPT, WORD, change
+from tests.system.ai.resources import NAME, PROMPT, SKILLS, WORD, change, packed, skill, upload
 from tests.system.guards.rows import http_rows
 
 UNAPPROVED = "unapproved"
