@@ -51,6 +51,8 @@ void show_bridge(call& c, std::ostream& out, const json_value& x) {
         << "  configurations: " << configs_text(x) << '\n';
   if (x["ageMs"].number() && !is_over)
     out << "  both sides were compared " << span_text(integer(x["ageMs"])) << " ago\n";
+  if (x["hasAiResources"].boolean() == true && x["canStop"].boolean() == true)
+    out << "  prompts, skills and AgentSpecs are only compared by nacre bridge finish\n";
   out << notes_text(bridge_reports(c, x["name"].text()), notes_shown, "  ");
   for (auto& one : x["obstacles"].elements())
     out << "  " << obstacle_text(one) << '\n';

@@ -275,7 +275,7 @@ void resource_change::finish() {
                     || (next_ && json_of(*next_) != json_of(*before_));
   if (next_ && is_changed)
     next_->request = {};
-  if (is_changed && !is_from_nacos && needs_review())
+  if (is_changed && needs_review())
     pass_review();
   for (auto& [version, json] : contents_)
     plan_.publish(name_.key_of(version), json, name_.id(), "");

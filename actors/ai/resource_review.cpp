@@ -75,6 +75,8 @@ void resource_change::approve(resource_version& x) {
 }
 
 void resource_change::pass_review() {
+  if (is_from_nacos)
+    throw review_refusal(name_, "to copy from Nacos, ask an administrator to exempt your user");
   if (!members_understand(node_level, plan_.node.cluster))
     throw review_refusal(
       name_,

@@ -52,8 +52,9 @@ public:
 
 private:
   void fail(const std::string& problem) {
-    complete(order_.answer, {ec::unavailable, "Nacos can't be read as " + order_.link.username
-                                                + ", who must be its administrator: " + problem});
+    const auto& user = order_.link.username;
+    auto as = user.empty() ? "" : " as " + user + ", who must be its administrator";
+    complete(order_.answer, {ec::unavailable, "Nacos can't be read" + as + ": " + problem});
   }
 
   /// Earlier copies of resources that Nacos no longer has.
@@ -134,6 +135,12 @@ private:
       });
   }
 
+  /// The operator, whom a review can exempt.
+  std::string user_of_order() const {
+    auto end = order_.by.rfind('@');
+    return end == std::string::npos ? order_.link.username : order_.by.substr(0, end);
+  }
+
   bool is_withheld() const { return is_private_ && !order_.includes_private; }
 
   /// @param then gets whether it has succeeded
@@ -159,7 +166,7 @@ private:
         plan.id = key_of(plan.change.configs.back()).data_id + " is updated";
       return ai::error();
     };
-    ai::carry_out(node_, {order_.link.username, "", order_.by}, fill,
+    ai::carry_out(node_, {user_of_order(), "", order_.by}, fill,
                   [answer](const ai::error& x, const std::string& summary) {
                     complete(answer, {x ? ec::illegal_value : ec::none, x ? x.text : summary});
                   });

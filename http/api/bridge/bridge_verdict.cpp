@@ -193,6 +193,7 @@ void bridge_verdict::write(json_writer& out) const {
   if (can_stop_)
     out.field("canStop", *can_stop_)
       .field("nacosStopped", is_nacos_stopped_)
+      .field("hasAiResources", has_ai_resources_)
       .field("onlyInNacos", only_in_nacos_);
   write_obstacles(out, obstacles_);
   write_texts("servers", servers_);

@@ -43,6 +43,9 @@ schemas:
       nacosStopped:
         type: boolean
         description: The move is finished, and no server of Nacos answers. Only in `getBridgeVerdict`.
+      hasAiResources:
+        type: boolean
+        description: Nacos has prompts, skills or AgentSpecs, which this verdict doesn't compare. Only in `getBridgeVerdict`.
       onlyInNacos:
         type: integer
         description: Instances that would disappear from nacre with the bridge. Only in `getBridgeVerdict`.
