@@ -944,6 +944,12 @@ std::vector<option_row> access_rows() {
           .help = "CA certificates for LDAP servers or the OIDC provider. If "
                   "not set, those that the machine trusts."},
          at(x, &access_options::trust_file), "the path of a PEM file", check_file),
+  };
+}
+
+std::vector<option_row> openness_rows() {
+  constexpr auto x = &options::access;
+  return {
     boolean({.keys = {"nacre.auth.filter-prometheus-discovery"},
              .help = "The service discovery for Prometheus only lists what its user may read. "
                      "Otherwise, every user gets all instances, as in Nacos."},
@@ -1428,6 +1434,7 @@ const std::vector<option_row>& option_table() {
     add("health checks", health_rows());
     add("limits", limit_rows());
     add("authentication", access_rows());
+    add("authentication", openness_rows());
     add("authentication: LDAP", ldap_rows(), option_part::ldap);
     add("authentication: OIDC", oidc_rows(), option_part::oidc);
     add("configurations", config_rows());

@@ -123,6 +123,25 @@ std::shared_ptr<const mirror_state> load_mirrors(wire::frame_reader& in, bool ha
   return x;
 }
 
+/// Null if there are none.
+std::shared_ptr<const override_table> load_overrides(wire::frame_reader& in,
+                                                     std::uint8_t written_as) {
+  auto overrides = std::make_shared<override_table>();
+  std::set<override_ptr, override_content_less> contents;
+  std::uint32_t count = 0;
+  for (in(count); count > 0; --count) {
+    std::string id;
+    auto content = std::make_shared<instance_override>();
+    in(id, *content);
+    if (written_as >= snapshot_format::override_terms)
+      in(content->reason, content->until_ms);
+    if (written_as >= snapshot_format::override_parts)
+      in(content->parts);
+    (*overrides)[id] = *contents.insert(std::move(content)).first;
+  }
+  return overrides->empty() ? nullptr : overrides;
+}
+
 first_import load_import(wire::frame_reader& in, std::uint8_t written_as) {
   first_import x;
   if (written_as >= snapshot_format::imports)
@@ -637,20 +656,7 @@ replicated_state replicated_state::load(std::string_view bytes) {
     auto& record = x.services_[name];
     if (has_metadata)
       record.metadata = read_shared<service_metadata>(in);
-    auto overrides = std::make_shared<override_table>();
-    std::set<override_ptr, override_content_less> contents;
-    each([&] {
-      std::string id;
-      auto content = std::make_shared<instance_override>();
-      in(id, *content);
-      if (written_as >= snapshot_format::override_terms)
-        in(content->reason, content->until_ms);
-      if (written_as >= snapshot_format::override_parts)
-        in(content->parts);
-      (*overrides)[id] = *contents.insert(std::move(content)).first;
-    });
-    if (!overrides->empty())
-      record.overrides = std::move(overrides);
+    record.overrides = load_overrides(in, written_as);
     each([&] {
       auto one = std::make_shared<instance>();
       std::int64_t unhealthy_since_ms = 0;
