@@ -143,8 +143,12 @@ def test_member_that_was_paused_doubts_its_data_until_it_has_caught_up(site):
     other.kill()
     paused.process.send_signal(signal.SIGCONT)
     check_equal(paused.read("created")[0], 503, "its first answer about what it lacks")
-    site.heal()
-    check_doubt(paused, other.start)
+
+    def end_fault():
+        site.heal()  # no sooner, because the sockets of the killed leader still deliver its entries
+        other.start()
+
+    check_doubt(paused, end_fault)
 
 
 def test_paused_member_notifies_its_listeners_again_after_a_change_of_the_leader(site):
