@@ -52,12 +52,14 @@ test(
     assert.deepEqual(await summaries(page), [
       "SKILL.md changed",
       "__init__.py added",
+      "clean.bat added",
       "gone.txt removed",
       "logo.png changed",
       "page.html added",
       "run.py changed",
     ]);
     await changeOf(page, "run.py").locator(".cm-specialChar").waitFor();
+    await shows(page, "clean.bat", "del build");
     await shows(page, "gone.txt", "obsolete");
     await shows(page, "page.html", "<script>alert(1)</script>");
     await shows(page, "__init__.py", "This file is empty.");
@@ -95,6 +97,24 @@ test(
     await shows(page, "Template", "an urgent fix");
     await button(page.getByRole("dialog"), "Submit draft").click();
     await page.getByText("Clients get version 2.0.0 by default.").waitFor();
+    await post(prompts, key, "DELETE");
+  },
+  conflict,
+);
+
+test(
+  "release: a colleague's rollback is not repeated",
+  async page => {
+    const key = { promptKey: "twice" };
+    for (const version of ["1.0.0", "1.1.0", "1.2.0"])
+      await post(prompts, { ...key, version, template: version });
+    await open(page, "ai/twice?ns=public&kind=prompt", "pre");
+    await button(page, "Roll back…").click();
+    const dialog = page.getByRole("dialog");
+    await post(`${prompts}/offline`, { ...key, version: "1.2.0", replacement: "1.1.0" });
+    await button(dialog, "Roll back").click();
+    await dialog.getByText("1.2.0 is already offline.").waitFor();
+    assert.ok(await button(dialog, "Roll back").isDisabled());
     await post(prompts, key, "DELETE");
   },
   conflict,

@@ -35,7 +35,7 @@ def archives():
 
     first = {"same.txt": b"same\n", "gone.txt": b"obsolete\n", "run.py": b"print(1)\n", "logo.png": b"\x89PNG\0"}
     draft = {"same.txt": b"same\n", "run.py": "print(2)\U000e0041\n".encode(), "logo.png": b"\x89PNG\0\0",
-             "__init__.py": b"", "page.html": MARKUP.encode()}
+             "__init__.py": b"", "page.html": MARKUP.encode(), "clean.bat": "rem 清理\ndel build\n".encode("gbk")}
     many = {f"many/{100 + x}.txt": f"text {100 + x}".encode() for x in range(30)}
     return {"first": archive("1.0.0", first), "draft": archive("2.0.0", draft), "many": archive("2.0.0", first | many)}
 

@@ -34,7 +34,10 @@ export function RollBackDialog(props: { of: ResourceName; resource: Resource }) 
   const online = resource.versions.filter(x => x.status === "online").map(x => x.version);
   const others = online.filter(x => x !== bad);
   const [chosen, choose] = useState("");
-  const good = others.includes(chosen) ? chosen : (online[online.indexOf(bad) + 1] ?? others[0]);
+  // After a colleague's rollback, a second one would withdraw the good version.
+  const isDone = !online.includes(props.resource.latest ?? "");
+  const usual = online[online.indexOf(bad) + 1] ?? others[0];
+  const good = isDone ? undefined : others.includes(chosen) ? chosen : usual;
   const labels = [...resource.labels].filter(([, x]) => x === bad).map(([label]) => label);
   return (
     <Ask
@@ -48,7 +51,11 @@ export function RollBackDialog(props: { of: ResourceName; resource: Resource }) 
         say(sentence("{0} is offline, and {1} is the latest version.", bad, good!));
       }}
     >
-      <VersionField label={t("Back to version")} all={others} value={good} onChange={choose} />
+      {isDone ? (
+        <p>{sentence("{0} is already offline.", props.resource.latest ?? "")}</p>
+      ) : (
+        <VersionField label={t("Back to version")} all={others} value={good} onChange={choose} />
+      )}
       {good && (
         <div class="effect">
           <p>{sentence("{0} goes offline, so no client can get it any more.", bad)}</p>
@@ -81,10 +88,19 @@ interface ComparedDraft {
   changes: Change[];
 }
 
+/** A few odd bytes, or another encoding, must not hide a script from the approver. */
+function readable(x: File): File {
+  const raw = x.isBinary ? atob(x.content) : "";
+  const controls = raw.replace(/[ -\xff\s]+/g, "").length;
+  if (!x.isBinary || (controls * 20 > raw.length && !raw.startsWith("#!"))) return x;
+  const content = raw.replace(/[\x80-\xff]/g, y => `\\x${y.charCodeAt(0).toString(16)}`);
+  return { ...x, content, isBinary: false };
+}
+
 async function readParts(of: ResourceName, version: string) {
   if (of.kind !== "prompt") {
     const x = await getValue<FilesAnswer>(callOf(of.kind, "/version"), fieldsOf(of, { version }));
-    return { digest: x.digest, files: filesOf(x, resourceKinds[of.kind].mainFile) };
+    return { digest: x.digest, files: filesOf(x, resourceKinds[of.kind].mainFile).map(readable) };
   }
   const { digest, template, variables } = await readPrompt(of, version);
   const files: File[] = [

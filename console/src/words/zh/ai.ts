@@ -59,6 +59,7 @@ export const ai = {
   Versions: "版本",
   "No versions.": "没有版本。",
   "This version doesn't exist.": "该版本不存在。",
+  "{0} is already offline.": "{0} 已经下线。",
   Template: "模板",
   Variables: "变量",
   "Default value": "默认值",
