@@ -1,6 +1,7 @@
 #include "actors/bridge/needed_configs.hpp"
 
 #include "actors/bridge/config_requests.hpp"
+#include "protocol/ai/nacos_files.hpp"
 #include "protocol/sites/dubbo.hpp"
 
 namespace nacre {
@@ -36,7 +37,9 @@ void copy_new_config(const node_context& node, nacos_requests& requests, std::si
                [&node, &requests, key, by = user_of_bridge(link),
                 done = std::move(done)](const nacos_page& page) {
                  auto read = nacos::read_config(page, key);
-                 if (!read.found || read.encrypted_md5)
+                 // Only the exchange knows whether a `KEY.json` is derived from a prompt.
+                 if (!read.found || read.encrypted_md5 || ai::is_internal(key)
+                     || ai::prompt_of(key))
                    return done();
                  read.found->user = by;
                  auto made = configs::make_publish(std::move(*read.found), node.checks);

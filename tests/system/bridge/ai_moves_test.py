@@ -124,6 +124,19 @@ def test_the_files_of_nacos_are_not_exchanged(run):
     check_finishes(move)
 
 
+def test_a_client_that_asks_for_a_private_file_gets_no_copy(run):
+    move = AiMove(run)
+    move.model.release_prompt("support", "1.0.0", "Hello")
+    move.model.release(SKILLS, "pdf", skill("pdf"), is_private=True)
+    move.add_bridge()
+    for group, data_id in move.data_of(move.nacos):
+        check_equal(move.node.request("GET", CONFIGS, dataId=data_id, group=group)[0], 404, f"{group}@@{data_id}")
+    move.nacos.publish("ordinary", "text", group="marks")
+    wait_for(lambda: content(move.node, "ordinary", "marks") == "text", "a later request has led to its copy")
+    move.exchange()
+    check_equal(move.data_of(move.node), {}, "what nacre has")
+
+
 def test_similar_names_of_users_are_exchanged(run):
     move = AiMove(run)
     move.model.release_prompt("support", "1.0.0", "Hello")
