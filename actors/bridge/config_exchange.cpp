@@ -138,7 +138,7 @@ bool config_exchange::is_exchanged(const config_key& key) const {
   auto ours = find(key);
   bool is_derived_here =
     find(prompt->key()) && (!ours || ours->formal.detail("appName") == prompt->id());
-  return !is_derived_here && !derived_there_.contains(key);
+  return !is_derived_here && !derived_there_.may_contain(key);
 }
 
 /// Also ends the synced state, so that no removal follows.

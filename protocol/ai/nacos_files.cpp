@@ -33,13 +33,15 @@ std::string name_in_group(std::string_view rest) {
 
 } // namespace
 
+/// A group that would be too long has a hash instead of its name and version.
 bool is_file_of_nacos(const config_key& x) {
   std::string_view group = x.group;
   for (auto start : {prompt_files, skill_files, agent_spec_files})
     if (group.starts_with(start)) {
       auto rest = group.substr(start.size());
-      // A group that would be too long has a hash instead.
-      return !name_in_group(rest).empty() || !hex_after("sha256.", rest).empty()
+      // Without the encoding, the group of a skill looks like one of users.
+      bool is_distinct = start != skill_files || rest.find("__enc.") != rest.npos;
+      return (is_distinct && !name_in_group(rest).empty()) || !hex_after("sha256.", rest).empty()
              || (start == skill_files && x.data_id == "skill_index.json")
              || (start == agent_spec_files && x.data_id == "agentspec_index.json");
     }
@@ -68,7 +70,7 @@ void derived_configs::add(const config_key& listed) {
     known_.insert({listed.namespace_id, latest_prompts_group, name + ".json"});
 }
 
-bool derived_configs::contains(const config_key& x) const {
+bool derived_configs::may_contain(const config_key& x) const {
   // A shorter name fits into a group with any usual version.
   constexpr std::size_t hashed_bytes_min = 40;
   return known_.contains(x)

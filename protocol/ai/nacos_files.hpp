@@ -24,7 +24,9 @@ class derived_configs {
 public:
   /// @param listed any configuration of Nacos
   void add(const config_key& listed);
-  bool contains(const config_key& x) const;
+  bool contains(const config_key& x) const { return known_.contains(x); }
+  /// Also true for any long name, if the name of a prompt is unknown.
+  bool may_contain(const config_key& x) const;
 
 private:
   std::set<config_key> known_;

@@ -21,7 +21,7 @@ void add_uncopied(std::vector<verdict_obstacle>& all, const bridge_verdict& verd
   else if (auto names = join_first(named_max, keys, ", "); !keys.empty())
     all.push_back({"not-copied",
                    "nacre lacks " + counted(keys.size(), "configuration") + " of Nacos, such as "
-                     + names + ". New ones take up to half a minute",
+                     + names + ". If that is new, try again in half a minute",
                    std::ssize(keys),
                    {},
                    names});
