@@ -69,10 +69,12 @@ std::string all_obstacles(call& c, fields& login) {
   bool skips_ai = waives(c, ai_not_compared);
   auto path = std::string(bridges_path) + "/obstacles";
   login = {{"name", bridge_name(c)}};
-  auto json =
-    c.node().send("POST", path, {login.front(), {"waive", skips_ai ? ai_not_compared : ""}});
-  if (skips_ai || !has_obstacle(json, ai_not_compared))
-    return json;
+  if (skips_ai || !c.has("--user")) {
+    auto json =
+      c.node().send("POST", path, {login.front(), {"waive", skips_ai ? ai_not_compared : ""}});
+    if (skips_ai || !has_obstacle(json, ai_not_compared))
+      return json;
+  }
   login = nacos_administrator(c);
   return c.node().send("POST", path, login);
 }

@@ -93,7 +93,7 @@ const subjects = (): [string, string, string?, string?][] => [
   ["drain", t("Drain node"), undefined, t("Undrain node")],
   ["connections|loader", t("Rebalance clients")],
   ["store/copy", t("Back up store")],
-  ["bridges/check|bridges/comparison", t("Check bridge")],
+  ["bridges/check|bridges/comparison|bridges/obstacles", t("Check bridge")],
   ["bridges/removals", t("Confirm removals")],
   ["bridges/configurations", t("Resolve conflict")],
   ["bridges/users", t("Copy users over bridge")],
