@@ -13,6 +13,7 @@
 #include "config/version.hpp"
 #include "config/visible_text.hpp"
 #include "http/metrics/disk_space.hpp"
+#include "http/server/internal_read.hpp"
 #include "http/server/server_status.hpp"
 #include "http/status/certificate_problems.hpp"
 #include "http/status/data_folder_problems.hpp"
