@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 3.25...4.4)
 
 # This header has the only copy of the version, so that a new one changes only few files.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS config/version.hpp)
@@ -7,9 +7,10 @@ string(REGEX MATCH "[0-9.]+[^\"]*" NACRE_VERSION "${version}")
 string(REGEX MATCH "^[0-9.]+" version "${NACRE_VERSION}")
 project(nacre VERSION ${version} LANGUAGES CXX)
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # nacre has none, and the scan would prevent unity builds
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
 set(NACRE_SANITIZE "" CACHE STRING "sanitizers to build with, e.g. address,undefined")
@@ -201,7 +202,7 @@ nacre_library(logging nacre_protocol spdlog::spdlog Threads::Threads)
 nacre_library(raft nacre_protocol)
 include(import/gbk_table.cmake)
 nacre_library(import nacre_protocol nacre_gbk_table Boost::headers ${YAML} ${ZIP})
-nacre_library(actors nacre_raft nacre_logging ${CAF_CORE} SQLite::SQLite3 Threads::Threads)
+nacre_library(actors nacre_raft nacre_logging ${CAF_CORE} ${SQLite3_LIBRARIES} Threads::Threads)
 nacre_library(net nacre_logging ${NGHTTP2} OpenSSL::SSL ZLIB::ZLIB Boost::headers
               Threads::Threads)
 add_subdirectory(http/openapi openapi)

@@ -176,7 +176,8 @@ void append_code_point(std::string& text, char32_t x) {
 
 bool is_java_letter(char32_t x) {
   auto* next = std::lower_bound(std::begin(letter_ranges), std::end(letter_ranges), x);
-  return next != std::end(letter_ranges) && (*next == x || (next - letter_ranges) % 2 == 1);
+  return next != std::end(letter_ranges)
+         && (char32_t{*next} == x || (next - letter_ranges) % 2 == 1);
 }
 
 std::string folded_case(std::string_view text) {
