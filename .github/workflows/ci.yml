@@ -11,7 +11,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     container:
-      image: debian:bookworm
+      image: node:26-bookworm # Debian 12, with the Node.js that the linters need
       options: --privileged --init # tests create network namespaces and mounts
     env:
       CCACHE_DIR: /var/cache/ccache

@@ -25,7 +25,9 @@ export function useFollowedMe(first: Me): [Me, () => Promise<void>] {
   const mayFollow = me.user ? !isShutOut(me) : !me.authentication;
   const live = useLive<Me>(mayFollow ? mePath : undefined).answer;
   // Only a request of its own checks the login, and not just the name.
-  useEffect(() => void (live && JSON.stringify(live) !== JSON.stringify(me) && check()), [live]);
+  useEffect(() => {
+    if (live && JSON.stringify(live) !== JSON.stringify(me)) void check();
+  }, [live]);
   const isWaiting = !mayFollow && (!!me.user || !me.hasAdmin);
   useEffect(() => {
     if (!isWaiting) return;

@@ -300,7 +300,9 @@ export const AuditPage: Page = () => {
   const next = joined?.continueTo ?? undefined;
   // An empty page says nothing about older entries.
   const skipTo = shown.length === 0 ? next : undefined;
-  useEffect(() => void (skipTo && search(skipTo)), [skipTo]);
+  useEffect(() => {
+    if (skipTo) search(skipTo);
+  }, [skipTo]);
   return (
     <>
       <Head

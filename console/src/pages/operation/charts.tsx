@@ -30,8 +30,7 @@ export const valuesOf = (charts: Charts, name: string): Values =>
   charts.series.find(x => x.name === name)?.values ?? [];
 
 /** The newest known value. */
-export const latest = (values: Values): number | undefined =>
-  values.findLast(x => x !== null) ?? undefined;
+export const latest = (values: Values): number | undefined => values.findLast(x => x !== null);
 
 export function NodeChart({ charts, name }: { charts: Charts; name: string }) {
   const [title, unit, digits, factor] = kinds()[name] ?? [name, "", 0, 1];
