@@ -19,7 +19,7 @@ namespace {
 
 /// The device alone is not enough: a folder of the host can be mounted from the same one.
 std::optional<std::pair<dev_t, std::string>> mount_of(const std::filesystem::path& folder) {
-  struct stat about {};
+  struct stat about{};
   int descriptor =
     stat(folder.c_str(), &about) == 0 ? open(folder.c_str(), O_PATH | O_CLOEXEC) : -1;
   if (descriptor < 0)

@@ -48,7 +48,7 @@ private:
 
   /// `nohup` ignores SIGHUP for the program that it starts.
   static bool is_ignored(int signal) {
-    struct sigaction present {};
+    struct sigaction present{};
     return sigaction(signal, nullptr, &present) == 0 && present.sa_handler == SIG_IGN;
   }
 

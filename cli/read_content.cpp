@@ -29,7 +29,7 @@ std::string read_content(const std::string& file) {
 }
 
 bool may_have_input() {
-  struct stat input {};
+  struct stat input{};
   if (fstat(STDIN_FILENO, &input) != 0)
     return false;
   if (!S_ISFIFO(input.st_mode))

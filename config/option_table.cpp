@@ -623,7 +623,7 @@ std::vector<option_row> connection_rows() {
 
 /// The TLS options of one gRPC port. Both ports use the same names for keys and fields.
 template <class Options>
-std::vector<option_row> tls_rows(Options options::*x, const std::string& prefix,
+std::vector<option_row> tls_rows(Options options::* x, const std::string& prefix,
                                  const std::string& port, const std::string& callers) {
   std::string wanted = "the path of a PEM file";
   return {
@@ -1214,14 +1214,14 @@ std::vector<option_row> cluster_rows() {
           .variables = {"CLUSTER_CONF"},
           .help = "File with the nodes of the cluster. It is read again when it changes."},
          at(x, &cluster_options::file), "the path of a file", not_empty),
-    text(
-      {.keys = {"address.server.domain"},
-       .variables = {"address_server_domain"},
-       .help = "Host of the address server, which returns the member list."},
-      at(x, &cluster_options::address_server_domain), "a host name or an IP address",
-      if_true([](std::string_view host) {
-        return !host.empty() && host.size() <= 253 && consists_of(host, {letters, digits, ".:-_"});
-      })),
+    text({.keys = {"address.server.domain"},
+          .variables = {"address_server_domain"},
+          .help = "Host of the address server, which returns the member list."},
+         at(x, &cluster_options::address_server_domain), "a host name or an IP address",
+         if_true([](std::string_view host) {
+           return !host.empty() && host.size() <= 253
+                  && consists_of(host, {letters, digits, ".:-_"});
+         })),
     exact_number({.keys = {"address.server.port"},
                   .variables = {"address_server_port"},
                   .help = "Port of the address server."},

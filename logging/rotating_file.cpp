@@ -19,7 +19,7 @@ bool has_cut_line(const std::filesystem::path& file) {
 
 /// Sets the permissions of a new file. Leaves existing files and devices as they are.
 void set_permissions(int file, bool readable_by_group) {
-  struct stat found {};
+  struct stat found{};
   if (fstat(file, &found) == 0 && S_ISREG(found.st_mode) && found.st_size == 0)
     fchmod(file, readable_by_group ? 0640 : 0600);
 }

@@ -65,7 +65,7 @@ private:
 } // namespace
 
 bool standard_output_has_reader() {
-  struct stat output {};
+  struct stat output{};
   return ::fstat(STDOUT_FILENO, &output) == 0 && !S_ISREG(output.st_mode);
 }
 

@@ -27,7 +27,7 @@ class lines_from_end {
 public:
   explicit lines_from_end(const std::filesystem::path& path)
     : file_(std::fopen(path.c_str(), "rbe"), &std::fclose) {
-    struct stat about {};
+    struct stat about{};
     if (file_ && fstat(fileno(file_.get()), &about) == 0) {
       id_ = {about.st_dev, about.st_ino};
       unread_ = static_cast<std::size_t>(about.st_size);

@@ -245,9 +245,9 @@ std::variant<poll_answer, error> render_details(node_context& node, const mcp_qu
 
 bool still_applies(const node_context& node, const poll_answer& x) {
   return x.configs_version == node.configs.table.version() && node.clock.steady() < x.expires
-         && std::all_of(x.services.begin(), x.services.end(), [&](auto& one) {
-              return node.naming.directory.find(one.first->view()) == one.second;
-            });
+         && std::all_of(
+           x.services.begin(), x.services.end(),
+           [&](auto& one) { return node.naming.directory.find(one.first->view()) == one.second; });
 }
 
 } // namespace

@@ -59,15 +59,13 @@ void config_listeners_state::on(const list_awaited_configs& msg) {
       auto& client = **listening.begin();
       x->ip = client.info.client_ip;
       x->app = client.info.app;
-      all.compare(
-        *x, client.configs, [](auto& one) -> auto& { return one.first; });
+      all.compare(*x, client.configs, [](auto& one) -> auto& { return one.first; });
     }
   polls.for_each([&](const config_polls::poll& poll) {
     for (auto& config : poll.configs)
       if (auto* x = all.add(config.key, 1)) {
         x->ip = poll.ip;
-        all.compare(
-          *x, poll.configs, [](auto& one) -> auto& { return one.key; });
+        all.compare(*x, poll.configs, [](auto& one) -> auto& { return one.key; });
       }
   });
   all.finish();

@@ -53,7 +53,7 @@ listener_count counted(const listened_config& x) {
 /// @param x nothing if the caller may not know it
 void write_count(json_writer& out, const std::optional<listener_count>& x) {
   out.begin_object();
-  auto write = [&](std::string_view name, std::size_t listener_count::*number) {
+  auto write = [&](std::string_view name, std::size_t listener_count::* number) {
     x ? out.field(name, *x.*number) : out.null_field(name);
   };
   write("clients", &listener_count::clients);

@@ -22,13 +22,13 @@ void stays_in_process(const T&);
 } // namespace nacre
 
 template <class T>
-requires requires(const T& x) { stays_in_process(x); }
+  requires requires(const T& x) { stays_in_process(x); }
 struct caf::allowed_unsafe_message_type<T> : std::true_type {};
 
 /// How CAF stores messages of these types. Its general version can also convert them to bytes and
 /// text, which the compiler would repeat in each file that sends a message.
 template <class Base, class T>
-requires requires(const T& x) { stays_in_process(x); }
+  requires requires(const T& x) { stays_in_process(x); }
 class caf::detail::tuple_vals_impl<Base, T> : public Base {
 public:
   template <class... Args>

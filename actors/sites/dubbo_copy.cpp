@@ -48,13 +48,11 @@ void dubbo_copy::begin_round(steady_time now) {
     for (auto& x : list->waiting)
       if (auto key = metadata_config(*service, x);
           key && is_dubbo_revision(key->group) && requested_.try_emplace(*key, now).second)
-        requests_.emplace_back([this, key = *key] {
-          copy({key.namespace_id, key.group}, {key.data_id});
-        });
+        requests_.emplace_back(
+          [this, key = *key] { copy({key.namespace_id, key.group}, {key.data_id}); });
   for (auto& x : mappings_)
-    requests_.emplace_back([this, space = x.first] {
-      compare_mapping({space, std::string(dubbo_mapping_group)});
-    });
+    requests_.emplace_back(
+      [this, space = x.first] { compare_mapping({space, std::string(dubbo_mapping_group)}); });
 }
 
 void dubbo_copy::compare_mapping(const config_group& group) {

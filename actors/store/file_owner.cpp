@@ -28,7 +28,7 @@ std::string name_of(uid_t user) {
 } // namespace
 
 std::string foreign_owner(const fs::path& path) {
-  struct stat of {};
+  struct stat of{};
   if (stat(path.c_str(), &of) != 0 || of.st_uid == geteuid())
     return {};
   int needed = S_ISDIR(of.st_mode) ? R_OK | W_OK | X_OK : R_OK | W_OK;
@@ -38,7 +38,7 @@ std::string foreign_owner(const fs::path& path) {
 }
 
 void take_owner_of(const fs::path& like, const fs::path& path) {
-  struct stat of {};
+  struct stat of{};
   if (geteuid() == 0
       && (stat(like.c_str(), &of) != 0 || lchown(path.c_str(), of.st_uid, of.st_gid) != 0))
     throw store_error(path.string() + " can't get the owner of " + like.string() + ": "

@@ -29,8 +29,8 @@ std::uintmax_t free_bytes_in(const fs::path& folder) {
 bool has_room_elsewhere(std::uintmax_t bytes, const fs::path& folder) {
   std::error_code missing;
   auto other = fs::temp_directory_path(missing);
-  struct stat here {};
-  struct stat there {};
+  struct stat here{};
+  struct stat there{};
   return !missing && stat(folder.c_str(), &here) == 0 && stat(other.c_str(), &there) == 0
          && here.st_dev != there.st_dev && ::access(other.c_str(), W_OK) == 0
          && free_bytes_in(other) >= bytes;

@@ -124,7 +124,7 @@ private:
       create_file();
     if (places_[page] != 0)
       return;
-    struct statvfs disk {};
+    struct statvfs disk{};
     if (fstatvfs(saved_, &disk) == 0 && disk.f_blocks != 0
         && std::uint64_t{disk.f_bavail} * disk.f_frsize < spare_disk_bytes)
       throw store_error("the disk has no room for the pages that change during the copy");

@@ -23,15 +23,15 @@ std::vector<node_answer> with_problems_as_missing(std::vector<node_answer> nodes
 
 read_survey::read_survey(const read_query& wanted, std::function<void(result)> at_end)
   : node_survey(
-    [wanted](std::uint64_t id) {
-      auto x = wanted;
-      x.id = id;
-      return x;
-    },
-    std::identity(),
-    [at_end = std::move(at_end)](result nodes) {
-      at_end(with_problems_as_missing(std::move(nodes)));
-    }),
+      [wanted](std::uint64_t id) {
+        auto x = wanted;
+        x.id = id;
+        return x;
+      },
+      std::identity(),
+      [at_end = std::move(at_end)](result nodes) {
+        at_end(with_problems_as_missing(std::move(nodes)));
+      }),
     is_read_(wanted.method == "GET") {}
 
 void answer_peer(const node_context_ptr& context, const cluster_peer_ptr& peer, read_query wanted) {

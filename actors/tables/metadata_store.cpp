@@ -34,7 +34,7 @@ std::int64_t first_end(const override_table& overrides) {
 } // namespace
 
 template <class Value>
-void metadata_store::set(const service_ref& service, Value entry::*field, Value value) {
+void metadata_store::set(const service_ref& service, Value entry::* field, Value value) {
   std::unique_lock guard(lock_);
   auto i = services_.try_emplace(service).first;
   i->second.*field = std::move(value);

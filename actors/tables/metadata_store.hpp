@@ -61,7 +61,7 @@ private:
   };
 
   template <class Value>
-  void set(const service_ref& service, Value entry::*field, Value value);
+  void set(const service_ref& service, Value entry::* field, Value value);
 
   mutable std::shared_mutex lock_;
   std::unordered_map<service_ref, entry, service_ref_hash, service_ref_equal> services_;

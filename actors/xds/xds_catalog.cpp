@@ -209,7 +209,7 @@ xds_content_ptr xds_catalog_state::localities_of(const service_ref& service,
 void xds_catalog_state::refresh_lists(changes& out, bool is_sure) {
   has_held_back = has_held_back || !is_sure;
   bool is_warm = is_sure || context->warm_up.is_over;
-  auto replace = [&](watched_list& list, xds_content next, xds_content_ptr xds_changed::*field) {
+  auto replace = [&](watched_list& list, xds_content next, xds_content_ptr xds_changed::* field) {
     lists_built = context->clock.steady();
     if (list.content && list.content->hash == next.hash
         && list.content->is_partial == next.is_partial)

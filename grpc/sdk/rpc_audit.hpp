@@ -28,13 +28,12 @@ void audit_unread_refusal(const rpc_call& call, const access_rule& rule, std::st
 
 /// Does not record requests of other types, because they change nothing.
 template <class Request>
-requires(!std::derived_from<Request, config_request>) audited_call
-  audited_request(const rpc_call&, const Request&) {
+  requires(!std::derived_from<Request, config_request>)
+audited_call audited_request(const rpc_call&, const Request&) {
   return {};
 }
 template <class Request>
-requires(!std::derived_from<Request, config_request>) void audit_refusal(const rpc_call&,
-                                                                         const Request&,
-                                                                         std::string_view) {}
+  requires(!std::derived_from<Request, config_request>)
+void audit_refusal(const rpc_call&, const Request&, std::string_view) {}
 
 } // namespace nacre

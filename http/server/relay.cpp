@@ -162,7 +162,7 @@ void join_answers(json_writer& out, const node_answers& nodes, const answer_join
       found.missing.push_back({x.node, !x.missing.empty()
                                          ? x.missing
                                          : json["error"].scalar_text().value_or(
-                                           "status " + std::to_string(x.answer.status))});
+                                             "status " + std::to_string(x.answer.status))});
   }
   join(out, found);
   out.key("missingNodes").begin_array();

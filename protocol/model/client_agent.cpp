@@ -28,7 +28,7 @@ agent_version leading_version(std::string_view text) {
 
 struct agent_row {
   std::string_view prefix;
-  std::string switch_domain::*lowest;
+  std::string switch_domain::* lowest;
 };
 
 constexpr agent_row agents[] = {

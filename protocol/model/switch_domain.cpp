@@ -184,8 +184,7 @@ constexpr entry_row entries[] = {
    }},
   {"distro",
    [](switch_domain& x, std::string_view v) {
-     return keep(
-       x.distro_enabled, [&](bool& to) { return set_bool(to, v); }, "distro");
+     return keep(x.distro_enabled, [&](bool& to) { return set_bool(to, v); }, "distro");
    }},
   {"pushEnabled", [](switch_domain& x, std::string_view v) { return set_bool(x.push_enabled, v); }},
   {"healthCheckTimes",

@@ -97,8 +97,10 @@ namespace nacre::wire {
 // --- structs ---
 
 template <class T>
-requires requires(T& x) { x.fields(); }
-auto fields_of(T& x) { return x.fields(); }
+  requires requires(T& x) { x.fields(); }
+auto fields_of(T& x) {
+  return x.fields();
+}
 
 inline auto fields_of(instance& x) {
   return std::tie(x.ip, x.port, x.cluster_name, x.weight, x.generator, x.id, x.metadata, x.healthy,
@@ -106,9 +108,7 @@ inline auto fields_of(instance& x) {
 }
 
 template <class T>
-concept has_fields = requires(T& x) {
-  fields_of(x);
-};
+concept has_fields = requires(T& x) { fields_of(x); };
 
 /// Called after reading a struct. Overloads check it and restore its invariants.
 template <class T>

@@ -29,7 +29,7 @@ class live_node {
 public:
   explicit live_node(options opts = {})
     : context(std::make_shared<node_context>(
-      std::move(opts), 2, clock_source{[this] { return wall_now() + ahead.load(); }})),
+        std::move(opts), 2, clock_source{[this] { return wall_now() + ahead.load(); }})),
       system(config()) {
     context->store.disk = std::make_shared<memory_disk>();
     spawn_node(system, context);

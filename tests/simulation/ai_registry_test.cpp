@@ -44,9 +44,8 @@ TEST_CASE("an isolated node answers only repeated releases of SDKs from its own 
     });
   };
   auto remove_unknown = [&] {
-    return status_of([&](auto done) {
-      ai::remove_mcp_server(node, {"public", "b"}, "", {}, done);
-    });
+    return status_of(
+      [&](auto done) { ai::remove_mcp_server(node, {"public", "b"}, "", {}, done); });
   };
   REQUIRE(store_server(kind::create) == 0);
   REQUIRE(release_agent() == 0);

@@ -237,8 +237,7 @@ private:
 
   script::value_type bring_back(provider& x) {
     auto is_registered = [this, &x](const node_context& at) {
-      return lists_in_all(
-        at, [&](auto& other) { return &other == &x; }, false);
+      return lists_in_all(at, [&](auto& other) { return &other == &x; }, false);
     };
     return change(is_registered, [&x](auto& service) { return put(service, x, {1, true, {}}); });
   }

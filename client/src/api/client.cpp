@@ -29,9 +29,8 @@ pending<T> ask(const std::shared_ptr<client_core>& core, const error& invalid, S
     return pending<T>(std::move(state));
   }
   // If the client is closed at the same time, the request may be dropped instead of answered.
-  std::shared_ptr<void> dropped(nullptr, [state](void*) {
-    state->finish(error{error_code::closed, "the client was closed"});
-  });
+  std::shared_ptr<void> dropped(
+    nullptr, [state](void*) { state->finish(error{error_code::closed, "the client was closed"}); });
   core->post([state, send, dropped = std::move(dropped)](sdk::decisions& x) {
     send(x, [state, dropped](typename pending<T>::answer got) { state->finish(std::move(got)); });
   });

@@ -133,8 +133,7 @@ bool client_core::is_calling() const { return calling == this; }
 
 bool client_core::wait(std::unique_lock<std::mutex>& guard, const std::function<bool()>& is_done,
                        std::chrono::milliseconds at_most) {
-  host->wait(
-    guard, changed, [&] { return is_closed || is_done(); }, sdk::within_clock(at_most));
+  host->wait(guard, changed, [&] { return is_closed || is_done(); }, sdk::within_clock(at_most));
   return is_done();
 }
 
@@ -178,8 +177,7 @@ void client_core::close() {
     });
   });
   guard.lock();
-  host->wait(
-    guard, changed, [&] { return *is_deregistered; }, closing_time);
+  host->wait(guard, changed, [&] { return *is_deregistered; }, closing_time);
   guard.unlock();
   destroy_decisions();
   host->stop();
@@ -195,8 +193,7 @@ void client_core::destroy_decisions() {
     changed.notify_all();
   });
   std::unique_lock guard(lock);
-  host->wait(
-    guard, changed, [&] { return *is_destroyed; }, closing_time);
+  host->wait(guard, changed, [&] { return *is_destroyed; }, closing_time);
 }
 
 void client_core::log(log_level level, std::string_view text) const {

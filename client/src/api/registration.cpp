@@ -116,8 +116,7 @@ error registration::wait(std::chrono::milliseconds at_most) {
   if (x.is_removed)
     return {error_code::closed, "the instance was deregistered"};
   auto is_done = [&] { return !x.invalid && x.report.confirmed == x.wanted; };
-  x.core->wait(
-    guard, [&] { return is_done() || x.core->is_hopeless(x.problem()); }, at_most);
+  x.core->wait(guard, [&] { return is_done() || x.core->is_hopeless(x.problem()); }, at_most);
   return is_done() && !x.core->is_closed ? error() : x.core->explain(x.problem());
 }
 
@@ -158,8 +157,7 @@ error registration::drain(std::chrono::milliseconds time) {
   auto elapsed =
     std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - start);
   if (x.is_added && time > elapsed)
-    x.core->host->pause(
-      guard, x.core->changed, [&] { return x.core->is_closed; }, time - elapsed);
+    x.core->host->pause(guard, x.core->changed, [&] { return x.core->is_closed; }, time - elapsed);
   return problem;
 }
 

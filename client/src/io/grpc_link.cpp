@@ -22,9 +22,8 @@ public:
     : io_(io), login_(login), server_(std::move(server)), events_(&events) {
     auto target = servers.grpc_of(server_);
     if (!target) {
-      io_.loop.soon(alive_.guard([this] {
-        lose({error_code::invalid_argument, server_ + " is not a valid address"});
-      }));
+      io_.loop.soon(alive_.guard(
+        [this] { lose({error_code::invalid_argument, server_ + " is not a valid address"}); }));
       return;
     }
     origin_ = {server_address{{}, target->host, target->port, {}}.text(), user_agent,

@@ -45,8 +45,8 @@ struct logged_copies {
   explicit logged_copies(const fs::path& folder, const std::string& namespace_id = "",
                          const std::vector<std::string>& servers = {"a"})
     : copies(
-      make_disk_copies(folder.string(), namespace_id, servers,
-                       [this](log_level, std::string_view text) { logs.emplace_back(text); })) {}
+        make_disk_copies(folder.string(), namespace_id, servers,
+                         [this](log_level, std::string_view text) { logs.emplace_back(text); })) {}
 
   std::vector<std::string> logs;
   std::unique_ptr<sdk::copies> copies;

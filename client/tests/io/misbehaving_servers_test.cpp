@@ -77,7 +77,9 @@ TEST_CASE("silence after accepting ends the attempt after 3 s, and destroying ne
     CHECK(steady::now() - start < 3500ms);
   }
   SUBCASE("destroying") {
-    { connected_client client(options_for(server.address())); }
+    {
+      connected_client client(options_for(server.address()));
+    }
     CHECK(steady::now() - start < 500ms);
   }
 }

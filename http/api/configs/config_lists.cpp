@@ -211,7 +211,7 @@ std::optional<reply> compare_namespaces(http_call& c) {
   auto in_from = c.context().configs.table.all(from_id);
   auto in_to = c.context().configs.table.all(to_id);
   version_pairs pairs;
-  auto add = [&](auto& entries, const config_version* two_versions::*side) {
+  auto add = [&](auto& entries, const config_version* two_versions::* side) {
     for (auto& x : entries)
       if (x->formal)
         pairs[{x->key.data_id, x->key.group}].*side = &x->formal;

@@ -79,7 +79,7 @@ instance read_instance(const http_call& c, const beat_request& beat) {
 reply beat_reply(const switch_domain& switches, short_span own_interval, int code) {
   auto interval = own_interval.count() != 0 ? own_interval.count()
                                             : static_cast<std::uint32_t>(std::clamp<std::int64_t>(
-                                              switches.client_beat_interval, 0, INT32_MAX));
+                                                switches.client_beat_interval, 0, INT32_MAX));
   return json_reply(beat_answer(interval, code, switches.light_beat_enabled));
 }
 

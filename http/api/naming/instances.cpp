@@ -192,8 +192,8 @@ rendered_list_ptr list_of(const http_call& c, const service_key_view& key,
     c.defer();
   auto list = view ? view->rendered(wanted, cache_millis)
                    : std::make_shared<const rendered_list>(
-                     render_list(key, wanted.clusters, std::make_shared<const rendered_hosts>(),
-                                 cache_millis, c.context().next_ref_time()));
+                       render_list(key, wanted.clusters, std::make_shared<const rendered_hosts>(),
+                                   cache_millis, c.context().next_ref_time()));
   if (subscribes) {
     auto id = view ? view->id_of(*list->array) : list_id{0, list->array->digest()};
     subscribe_by_query(c, key, wanted.clusters, *subscribes, wanted.healthy_only ? list_id() : id);

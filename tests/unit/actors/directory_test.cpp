@@ -28,8 +28,7 @@ public:
   void add(std::string_view space, std::string_view group, const std::string& name) {
     auto key = make_service_ref({space, group, name});
     auto actor = node_.context->naming.directory.find_actor(node_.key("s")->view());
-    all.with_actor(
-      key, [&] { return actor; }, [](const service_actor&) {});
+    all.with_actor(key, [&] { return actor; }, [](const service_actor&) {});
     auto view = new service_view(*node_.find("s"));
     view->key = key;
     all.publish(view);

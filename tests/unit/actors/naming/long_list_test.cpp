@@ -25,9 +25,7 @@ struct long_list_fixture : node_fixture {
     subscriber_ptr who = new subscriber(lease, {""}, "app", "agent");
     context->naming.directory.with_actor(
       key("shop"), [] { return service_actor(); },
-      [&](const service_actor& x) {
-        caf::anon_send(x, client_subscribe_service{who, answer});
-      });
+      [&](const service_actor& x) { caf::anon_send(x, client_subscribe_service{who, answer}); });
     settle();
   }
 

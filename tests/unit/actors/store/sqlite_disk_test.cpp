@@ -488,7 +488,7 @@ TEST_CASE("files that root restores belong to the owner of the folder") {
   for (auto name :
        {"", "/store.db", "/store.db.mark", "/store.replaced-1", "/store.replaced-1/store.db"}) {
     CAPTURE(name);
-    struct stat found {};
+    struct stat found{};
     REQUIRE(stat((data + name).c_str(), &found) == 0);
     CHECK(found.st_uid == owner);
     CHECK(found.st_gid == owner);
@@ -501,7 +501,9 @@ TEST_CASE("a store of another user is refused with the name of its owner") {
     return test::not_judged("a store of another user: needs root");
   constexpr uid_t other = 12'345;
   temporary_folder folder;
-  { sqlite_disk disk(folder.name); }
+  {
+    sqlite_disk disk(folder.name);
+  }
   auto error = [&] {
     REQUIRE(seteuid(other) == 0);
     std::string text;

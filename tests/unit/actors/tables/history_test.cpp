@@ -138,7 +138,7 @@ TEST_CASE("a search finds each event once and in order, while more are added") {
   for (std::int64_t before = 0; before < count;) {
     before = added;
     ms found;
-    for (auto& [key, x] : book.find([](auto&key, auto&) { return key->name == "2"; }))
+    for (auto& [key, x] : book.find([](auto& key, auto&) { return key->name == "2"; }))
       found.push_back(to_ms(x.at));
     ms expected(std::max(found.size(), static_cast<std::size_t>(before)));
     std::iota(expected.begin(), expected.end(), 1);

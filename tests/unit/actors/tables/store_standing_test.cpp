@@ -12,7 +12,7 @@ using namespace nacre;
 
 namespace {
 
-constexpr bool store_facts::*all_facts[] = {
+constexpr bool store_facts::* all_facts[] = {
   &store_facts::has_data,
   &store_facts::has_whole_state,
   &store_facts::is_behind,

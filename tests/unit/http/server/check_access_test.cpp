@@ -247,9 +247,9 @@ TEST_CASE("without authentication, only users, backups and an administrator's ch
     auto has = [&](std::string_view part) { return x.target.find(part) != x.target.npos; };
     bool is_change =
       has("/nacre/admin/") && x.needed.what == protection::kind::admin && !is_read(x.method);
-    bool needs_user =
-      (has("/auth") || has("/admin/callers") || has("/admin/users") || has("/store/copy") || has("/ops/raft") || is_change)
-      && x.needed.what != protection::kind::open;
+    bool needs_user = (has("/auth") || has("/admin/callers") || has("/admin/users")
+                       || has("/store/copy") || has("/ops/raft") || is_change)
+                      && x.needed.what != protection::kind::open;
     CHECK(
       node.result("", x.method, x.target).starts_with(needs_user ? "user not found!" : "passed"));
     CHECK((node.result("invalid", x.method, x.target) == "passed") != needs_user);

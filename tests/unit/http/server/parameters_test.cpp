@@ -157,7 +157,7 @@ TEST_CASE("256 parameters are accepted, and more are refused") {
 TEST_CASE("any text can be restored after encoding") {
   for (unsigned seed = 1; seed <= 1500; ++seed) {
     std::minstd_rand rng(seed);
-    constexpr std::string_view pieces[] = {"a",  "0", " ",  "&",  "=",  "%", "+", "é",
+    constexpr std::string_view pieces[] = {"a",  "0",  " ",  "&",  "=",  "%", "+", "é",
                                            "中", "😀", "@@", "\n", "\"", ";", "/", "\x7f"};
     auto random_text = [&] {
       std::string text;

@@ -55,7 +55,7 @@ TEST_CASE("an unusable TLS file is named in the error, with the reason") {
   auto bad_file =
     x.files.write("bad.pem", x.node.certificate() + x.authority.certificate().substr(0, 200));
   const std::string cut_off = "\": its certificate 2 is incomplete or damaged";
-  auto check = [&](std::string tls_settings::*file, const std::string& path,
+  auto check = [&](std::string tls_settings::* file, const std::string& path,
                    const std::string& error) {
     auto settings = good;
     settings.*file = path;
@@ -126,7 +126,7 @@ TEST_CASE("PKCS#12 files replace PEM files") {
   CHECK(error_with(settings).empty());
   settings.key_alias = "nacre"; // Java ignores the case
   CHECK(error_with(settings).empty());
-  auto error = [&](std::string tls_settings::*field, const std::string& value) {
+  auto error = [&](std::string tls_settings::* field, const std::string& value) {
     auto changed = settings;
     changed.*field = value;
     return error_with(changed);

@@ -21,7 +21,7 @@ std::string too_long(std::size_t max) {
 }
 
 /// The error for one parameter, or `ok`.
-std::string verdict(std::string_view checked_names::*field, std::string_view value) {
+std::string verdict(std::string_view checked_names::* field, std::string_view value) {
   checked_names names;
   names.*field = value;
   return check_names(names).value_or("ok");
@@ -35,7 +35,7 @@ std::string repeated(std::size_t n, std::string_view text) {
 }
 
 struct field_row {
-  std::string_view checked_names::*field;
+  std::string_view checked_names::* field;
   std::string_view shown_as;
   std::size_t length_max;
   /// Whether the expression matches the whole text.
@@ -94,7 +94,7 @@ TEST_CASE("lengths count UTF-16 units, not bytes (Java String.length)") {
 
 TEST_CASE("names can have the characters that Nacos allows (ParamCheckRule)") {
   struct row {
-    std::string_view checked_names::*field;
+    std::string_view checked_names::* field;
     std::string_view value;
     bool passes;
   };

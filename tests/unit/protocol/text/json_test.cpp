@@ -53,7 +53,7 @@ struct member {
 };
 
 std::string random_text(std::minstd_rand& rng) {
-  constexpr std::string_view pieces[] = {"a",    "\"", "\\", "/", "\n", "\t", "\x01", "\x1f",
+  constexpr std::string_view pieces[] = {"a",    "\"", "\\", "/",  "\n", "\t", "\x01", "\x1f",
                                          "\x7f", "é",  "中", "😀", "{",  "]",  ",",    " "};
   std::string text;
   for (auto n = rng() % 6; n > 0; --n)

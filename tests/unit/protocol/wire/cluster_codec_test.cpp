@@ -20,7 +20,10 @@ namespace {
 bool same(const std::string& a, const std::string& b) { return a == b; }
 
 template <class T>
-requires(std::is_arithmetic_v<T> || std::is_enum_v<T>) bool same(T a, T b) { return a == b; }
+  requires(std::is_arithmetic_v<T> || std::is_enum_v<T>)
+bool same(T a, T b) {
+  return a == b;
+}
 
 bool same(const instance& a, const instance& b) {
   return a.ip == b.ip && a.port == b.port && a.cluster_name == b.cluster_name
@@ -31,7 +34,7 @@ bool same(const instance& a, const instance& b) {
 }
 
 template <class T>
-requires requires(T& x) { x.fields(); }
+  requires requires(T& x) { x.fields(); }
 bool same(T a, T b);
 
 template <class T>
@@ -47,7 +50,7 @@ bool same(const std::variant<Ts...>& a, const std::variant<Ts...>& b) {
 }
 
 template <class T>
-requires requires(T& x) { x.fields(); }
+  requires requires(T& x) { x.fields(); }
 bool same(T a, T b) {
   return std::apply(
     [&](auto&... xs) {
@@ -156,7 +159,7 @@ private:
       fill(x);
   }
   template <class T>
-  requires requires(T& x) { x.fields(); }
+    requires requires(T& x) { x.fields(); }
   void fill(T& x) {
     std::apply([this](auto&... fields) { (this->fill(fields), ...); }, x.fields());
   }

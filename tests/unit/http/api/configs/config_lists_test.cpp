@@ -127,19 +127,23 @@ TEST_CASE("the list contains the details of a configuration") {
   node.publish("group=G&dataId=a&content=one&type=yaml&desc=Words&src_user=ben&tag=blue");
   auto only_gray = node.read("list");
   auto version = [&](std::string_view gray) {
-    return R"("version":")" + version_of(*node.context->configs.table.find({"public", "G", "a"}), gray) + '"';
+    return R"("version":")"
+           + version_of(*node.context->configs.table.find({"public", "G", "a"}), gray) + '"';
   };
   CHECK(only_gray.find(R"("md5":null,"version":null,"bytes":null,)") != only_gray.npos);
-  CHECK(only_gray.find(R"("gray":[{"name":"tag_blue",)" + version("tag_blue") + R"(,"clients":""}])") != only_gray.npos);
+  CHECK(
+    only_gray.find(R"("gray":[{"name":"tag_blue",)" + version("tag_blue") + R"(,"clients":""}])")
+    != only_gray.npos);
   node.publish("group=G&dataId=a&content=one&type=yaml&desc=Words&src_user=ben");
   auto at =
     std::to_string(node.context->configs.table.find({"public", "G", "a"})->formal.modified_ms);
   CHECK(node.read("list")
         == R"({"namespaceId":"public","total":1,"configs":[{"groupName":"G","dataId":"a",)"
            R"("type":"yaml","description":"Words","md5":")"
-             + hex_md5("one")
-             + "\"," + version("") + R"(,"bytes":3,"modifiedBy":"ben","modifiedFrom":"10.9.9.9","modifiedAt":)" + at
-             + R"(,"gray":[{"name":"tag_blue",)" + version("tag_blue") + R"(,"clients":""}],)"
+             + hex_md5("one") + "\"," + version("")
+             + R"(,"bytes":3,"modifiedBy":"ben","modifiedFrom":"10.9.9.9","modifiedAt":)" + at
+             + R"(,"gray":[{"name":"tag_blue",)" + version("tag_blue")
+             + R"(,"clients":""}],)"
                R"("id":"1","appName":"","tags":""}],"found":1})");
 }
 

@@ -68,8 +68,7 @@ TEST_CASE("a gray version for labels is published, shown and removed by its name
   CHECK(node.field(v3("config"), "content") == "1");
   CHECK(body_of(node.get("/nacos/v1/cs/configs?dataId=app&group=G")) == "1");
   for (auto* path : {"/nacre/admin/configs?key=G@@app", "/nacre/admin/configs/list"})
-    CHECK(body_of(node.get(path)).find(R"("clients":"","rule":"a=1||b=2")")
-          != std::string::npos);
+    CHECK(body_of(node.get(path)).find(R"("clients":"","rule":"a=1||b=2")") != std::string::npos);
   node.done(del, v3("config/gray", canary));
   CHECK(node.get(v3("config/gray", canary)).status == 404);
   CHECK(node.entry()->formal);
