@@ -19,8 +19,6 @@ std::size_t count_of(const std::map<std::string, std::size_t>& counts, const std
   return i == counts.end() ? 0 : i->second;
 }
 
-int rollouts_of(const config_entry_ptr& x) { return x && x->gray(rollout_name) ? 1 : 0; }
-
 } // namespace
 
 std::size_t config_table::key_hash::operator()(const config_key& x) const {
@@ -46,12 +44,15 @@ std::uint64_t config_table::set(const config_key& key, config_entry_ptr entry) {
       ++per_namespace_[key.namespace_id];
       ++per_group_[key.group];
     }
-    rollouts_ += rollouts_of(entry) - rollouts_of(known.entry);
+    if (entry->gray(rollout_name))
+      rollouts_.insert(&*place);
+    else
+      rollouts_.erase(&*place);
     known.entry = std::move(entry);
     return ++known.changes;
   }
   if (auto place = entries_.find(key); place != entries_.end()) {
-    rollouts_ -= rollouts_of(place->second.entry);
+    rollouts_.erase(&*place);
     ordered_.erase(&*place);
     dense_.back()->second.place = place->second.place;
     dense_[place->second.place] = dense_.back();
@@ -74,20 +75,23 @@ std::uint64_t config_table::version() const {
   return version_;
 }
 
-std::vector<config_entry_ptr>
-config_table::all(std::string_view namespace_id,
-                  const std::function<bool(const config_entry_ptr&)>& is_wanted) const {
-  std::vector<config_entry_ptr> result;
-  {
-    std::shared_lock guard(lock_);
-    for (auto* x : dense_)
-      if (namespace_id.empty() || x->first.namespace_id == namespace_id)
-        result.push_back(x->second.entry);
-  }
-  if (is_wanted)
-    std::erase_if(result, std::not_fn(is_wanted));
-  std::sort(result.begin(), result.end(), [](auto& a, auto& b) { return a->id < b->id; });
+bool config_table::is_small(std::string_view namespace_id) const {
+  return !namespace_id.empty()
+         && count_of(per_namespace_, std::string(namespace_id)) * 8 < dense_.size();
+}
+
+std::vector<config_entry_ptr> config_table::all(std::string_view namespace_id) const {
+  auto result = select(namespace_id, [](auto&) { return true; });
+  sort_by_creation(result);
   return result;
+}
+
+void sort_by_creation(std::vector<config_entry_ptr>& all, std::size_t count) {
+  if (count < all.size())
+    std::ranges::partial_sort(all, all.begin() + static_cast<std::ptrdiff_t>(count), {},
+                              &config_entry::id);
+  else
+    std::ranges::sort(all, {}, &config_entry::id);
 }
 
 std::vector<std::string> config_table::namespaces() const {
@@ -105,7 +109,16 @@ std::size_t config_table::size() const {
 
 std::int64_t config_table::open_rollouts() const {
   std::shared_lock guard(lock_);
-  return rollouts_;
+  return std::ssize(rollouts_);
+}
+
+std::vector<config_entry_ptr> config_table::with_rollouts() const {
+  std::shared_lock guard(lock_);
+  std::vector<config_entry_ptr> result;
+  result.reserve(rollouts_.size());
+  for (const auto* x : rollouts_)
+    result.push_back(x->second.entry);
+  return result;
 }
 
 std::size_t config_table::size_of(const std::string& namespace_id) const {

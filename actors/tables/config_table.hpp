@@ -33,10 +33,29 @@ public:
   std::uint64_t version_of(std::string_view namespace_id, std::string_view group) const;
 
   /// All entries, or those of one namespace, in the order in which they were created.
-  /// @param is_wanted selects among them. It may be slow, as it runs without the lock
-  std::vector<config_entry_ptr>
-  all(std::string_view namespace_id = {},
-      const std::function<bool(const config_entry_ptr&)>& is_wanted = {}) const;
+  std::vector<config_entry_ptr> all(std::string_view namespace_id = {}) const;
+
+  /// The same for those that `is_wanted(const config_entry&)` selects, in no particular order. It
+  /// runs under the lock.
+  template <class Filter>
+  std::vector<config_entry_ptr> select(std::string_view namespace_id, Filter is_wanted) const {
+    std::vector<config_entry_ptr> result;
+    auto add = [&](const row* x) {
+      if (is_wanted(*x->second.entry))
+        result.push_back(x->second.entry);
+    };
+    std::shared_lock guard(lock_);
+    if (is_small(namespace_id)) {
+      for (auto i = ordered_.lower_bound(config_key{std::string(namespace_id), {}, {}});
+           i != ordered_.end() && (*i)->first.namespace_id == namespace_id; ++i)
+        add(*i);
+    } else {
+      for (const auto* x : dense_)
+        if (namespace_id.empty() || x->first.namespace_id == namespace_id)
+          add(x);
+    }
+    return result;
+  }
 
   /// Calls `f(const config_entry_ptr&)` with each entry, in no particular order, until it returns
   /// false. Runs under the lock.
@@ -62,6 +81,8 @@ public:
 
   std::size_t size() const;
   std::int64_t open_rollouts() const;
+  /// The entries that have one, sorted by their keys.
+  std::vector<config_entry_ptr> with_rollouts() const;
   /// The number of configurations in a namespace, or in a group of all namespaces.
   std::size_t size_of(const std::string& namespace_id) const;
   std::size_t size_of_group(const std::string& group) const;
@@ -74,6 +95,9 @@ private:
   struct key_hash {
     std::size_t operator()(const config_key& x) const;
   };
+
+  /// Whether its range of `ordered_` is read sooner than all of `dense_`. Needs the lock.
+  bool is_small(std::string_view namespace_id) const;
 
   mutable std::shared_mutex lock_;
   struct counted_entry {
@@ -98,10 +122,13 @@ private:
   std::map<std::string, std::size_t> per_namespace_;
   std::map<std::string, std::size_t> per_group_;
   std::map<std::string, config_capacity> capacities_;
-  std::int64_t rollouts_ = 0;
+  std::set<const row*, key_order> rollouts_;
   std::uint64_t version_ = 0;
   /// By the hash of the group.
   std::array<std::uint64_t, 1024> group_versions_{};
 };
+
+/// Puts the `count` entries that were created first at the start, in that order.
+void sort_by_creation(std::vector<config_entry_ptr>& all, std::size_t count = SIZE_MAX);
 
 } // namespace nacre

@@ -23,6 +23,8 @@ std::vector<namespace_record> known_namespaces(const node_context& node) {
 visible_content content_for(const node_context& node, const read_rights& rights,
                             const std::string& namespace_id) {
   visible_content result;
+  if (!rights.has_permission_in(namespace_id))
+    return result;
   if (rights.may_read_services_of(namespace_id)) {
     result.services = node.naming.directory.listed_in(namespace_id);
     result.is_visible = true;
@@ -36,7 +38,7 @@ visible_content content_for(const node_context& node, const read_rights& rights,
     result.configs = node.configs.table.size_of(namespace_id);
     result.is_visible = true;
   } else {
-    auto all = node.configs.table.all(namespace_id);
+    auto all = node.configs.table.select(namespace_id, [](auto&) { return true; });
     result.configs = static_cast<std::size_t>(
       std::count_if(all.begin(), all.end(), [&](auto& x) { return rights.may_read(x->key); }));
   }

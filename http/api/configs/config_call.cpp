@@ -83,6 +83,14 @@ bool lacks_ai_permission(const http_call& c, const config_key& key, access_actio
   return ai::is_resource_group(key.group) && !may_access(c, key, action);
 }
 
+bool may_read_all_resources(const http_call& c, const std::string& namespace_id) {
+  return std::ranges::all_of(ai::resource_kinds, [&](auto& x) {
+    auto group = ai::resource_name::group_of(x.kind);
+    return may_access(c, {namespace_id, group, {}}, access_action::read)
+           && may_access(c, {namespace_id, group + "-version", {}}, access_action::read);
+  });
+}
+
 void require_ai_permission(const http_call& c, const config_key& key) {
   if (lacks_ai_permission(c, key, access_action::write))
     c.refuse(result_code::access_denied,
@@ -108,8 +116,8 @@ std::vector<config_entry_ptr> entries_with_ids(const http_call& c, std::string_v
       c.refuse_number(id);
     wanted.insert(static_cast<std::uint64_t>(*number));
   }
-  auto found = c.context().configs.table.all();
-  std::erase_if(found, [&](auto& entry) { return !wanted.contains(entry->id); });
+  auto found = c.context().configs.table.select({}, [&](auto& x) { return wanted.contains(x.id); });
+  sort_by_creation(found);
   if (action == access_action::write)
     for (auto& entry : found)
       require_ai_permission(c, entry->key);

@@ -45,6 +45,8 @@ bool may_access(const http_call& c, const config_key& key, access_action action)
 /// For callers with a permission for all configurations of the namespace. It is not enough for
 /// those that store prompts, skills and AgentSpecs.
 bool lacks_ai_permission(const http_call& c, const config_key& key, access_action action);
+/// Whether that is false for all configurations of a namespace, so that a list needs no checks.
+bool may_read_all_resources(const http_call& c, const std::string& namespace_id);
 
 /// Refuses a change for which the caller `lacks_ai_permission`.
 void require_ai_permission(const http_call& c, const config_key& key);

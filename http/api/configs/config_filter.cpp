@@ -24,7 +24,8 @@ bool passes_filter(std::string_view value, const std::string& pattern) {
 
 config_filter::config_filter(const http_call& c)
   : node_(c.context()),
-    in_content_(!c.optional("text").empty() && c.flag("inContent", false)),
+    has_text_(!c.optional("text").empty()),
+    in_content_(has_text_ && c.flag("inContent", false)),
     text_(in_content_ ? c.search_text(c.optional("text"), http_call::searched_content_bytes_max)
                       : c.search_text(c.optional("text"))),
     text_pattern_(c.optional("text").find('*') == std::string_view::npos
@@ -37,13 +38,13 @@ config_filter::config_filter(const http_call& c)
     type_(folded_case(c.search_text(c.optional("type")))) {}
 
 bool config_filter::matches(const config_entry& x) const {
-  auto tags = split(x.formal.detail("config_tags"), ',');
-  auto is_wanted = [&](auto tag) { return passes_filter(trim(tag), tag_); };
+  auto has_tag = [&](auto tag) { return passes_filter(trim(tag), tag_); };
   return passes_filter(x.key.data_id, data_id_) && passes_filter(x.key.group, group_)
-         && passes_filter(x.formal.detail("appName"), application_)
-         && passes_filter(x.formal.type(), type_)
-         && (tag_.empty() || std::any_of(tags.begin(), tags.end(), is_wanted))
-         && (has_text_outside_content(x) || line_in(x));
+         && (application_.empty() || passes_filter(x.formal.detail("appName"), application_))
+         && (type_.empty() || passes_filter(x.formal.type(), type_))
+         && (tag_.empty()
+             || std::ranges::any_of(split(x.formal.detail("config_tags"), ','), has_tag))
+         && (!has_text_ || has_text_outside_content(x) || line_in(x));
 }
 
 std::optional<found_line> config_filter::line_in(const config_entry& x) const {

@@ -22,6 +22,7 @@ private:
   bool has_text_outside_content(const config_entry& x) const;
 
   node_context& node_;
+  const bool has_text_;
   const bool in_content_;
   const content_search text_;
   /// Patterns in lower case. Empty ones match everything, except for `text_pattern_`.

@@ -29,6 +29,7 @@ public:
   static constexpr std::int32_t limit_max = 10'000;
 
   bool contain(std::size_t row) const { return row >= offset_ && row - offset_ < limit_; }
+  std::size_t end() const { return offset_ + limit_; }
 
 private:
   std::size_t offset_;
@@ -64,10 +65,12 @@ auto wanted_order(const http_call& c) {
   return sort == "name" ? has_smaller_name : is_changed_later;
 }
 
-/// The configurations of the namespace that the caller may read.
+/// The configurations of the namespace that the caller may read, in no particular order.
 std::vector<config_entry_ptr> readable_configs(const http_call& c) {
-  auto all = c.context().configs.table.all(all_in_namespace(c).namespace_id);
-  std::erase_if(all, [&](auto& x) { return !may_access(c, x->key, access_action::read); });
+  auto space = all_in_namespace(c);
+  auto all = c.context().configs.table.select(space.namespace_id, [](auto&) { return true; });
+  if (!may_access(c, space, access_action::read) || !may_read_all_resources(c, space.namespace_id))
+    std::erase_if(all, [&](auto& x) { return !may_access(c, x->key, access_action::read); });
   return all;
 }
 
@@ -113,18 +116,20 @@ std::optional<reply> list_with_lines(http_call& c) {
   wanted_rows page(c, 100);
   config_filter filter(c);
   auto all = readable_configs(c);
-  std::sort(all.begin(), all.end(), is_before);
   json_writer out;
   out.begin_object()
     .field("namespaceId", all_in_namespace(c).namespace_id)
     .field("total", all.size())
     .key("configs")
     .begin_array();
-  std::size_t found = 0;
-  for (auto& entry : all)
-    if (filter.matches(*entry) && page.contain(found++))
-      write_overview(out, *entry, filter.line_in(*entry));
-  out.end_array().field("found", found).end_object();
+  std::erase_if(all, [&](auto& x) { return !filter.matches(*x); });
+  auto end = std::min(all.size(), page.end());
+  std::partial_sort(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(end), all.end(),
+                    is_before);
+  for (std::size_t row = 0; row < end; ++row)
+    if (page.contain(row))
+      write_overview(out, *all[row], filter.line_in(*all[row]));
+  out.end_array().field("found", all.size()).end_object();
   return json_reply(out.take());
 }
 
@@ -136,6 +141,7 @@ std::optional<reply> export_listed(http_call& c) {
   auto namespace_id = all_in_namespace(c).namespace_id;
   std::erase_if(
     all, [&](auto& x) { return x->key.namespace_id != namespace_id || !filter.matches(*x); });
+  sort_by_creation(all);
   return archive_reply(c, all, archive_format::v2);
 }
 

@@ -137,10 +137,14 @@ std::optional<reply> show_gray(http_call& c) {
 /// A page is built in memory.
 constexpr std::uint64_t page_content_bytes_max = 32 * 1024 * 1024;
 
+std::size_t rows_up_to(page_number page) {
+  return static_cast<std::size_t>(page.number) * static_cast<std::size_t>(page.size);
+}
+
 /// One page with contents. As in Nacos, v2 answers without an envelope too.
 std::optional<reply> search_contents(http_call& c) {
   auto page = required_page(c);
-  auto found = find_configs(c);
+  auto found = find_configs(c, rows_up_to(page));
   std::uint64_t bytes = 0;
   for (auto& entry : page_of(found, page.number, page.size))
     bytes += entry->formal.bytes;
@@ -159,7 +163,7 @@ std::optional<reply> search_contents(http_call& c) {
 std::optional<reply> list_configs(http_call& c) {
   page_number page{std::max(c.number("pageNo", 1), 1),
                    std::clamp(c.number("pageSize", 100), 1, page_size_max)};
-  return page_reply(c, page, find_configs(c), [&](json_writer& out, auto& entry) {
+  return page_reply(c, page, find_configs(c, rows_up_to(page)), [&](json_writer& out, auto& entry) {
     out.begin_object();
     write_config(out, c, *entry, entry->formal);
     out.field("createTime", entry->created_ms).field("modifyTime", entry->formal.modified_ms);

@@ -1,5 +1,6 @@
 // /nacre/admin/configs/missing: the configurations that clients wait for, with the likely cause.
 #include <algorithm>
+#include <unordered_set>
 
 #include "actors/base/joined_tickets.hpp"
 #include "http/api/admin_call.hpp"
@@ -23,8 +24,16 @@ struct missing_query {
 };
 
 void explain(const missing_query& x) {
+  std::unordered_set<std::string_view> stems;
+  for (auto& one : *x.found)
+    stems.insert(config_stem(one.key.data_id));
+  auto similar = x.node->configs.table.select({}, [&](const config_entry& entry) {
+    std::string_view name = entry.key.data_id;
+    return stems.contains(name) || stems.contains(name.substr(0, name.rfind('.')));
+  });
+  sort_by_creation(similar);
   std::vector<config_key> existing;
-  for (auto& entry : x.node->configs.table.all())
+  for (auto& entry : similar)
     if (x.may_read(entry->key))
       existing.push_back(entry->key);
   std::map<std::string, std::string> ids;

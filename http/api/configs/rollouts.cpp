@@ -43,19 +43,14 @@ bool may_match_many(const http_call& c) {
 std::vector<config_entry_ptr> matching_rollouts(const http_call& c) {
   auto only = named_config(c);
   bool is_any_namespace = c.optional("namespaceId").empty();
-  std::vector<config_entry_ptr> found;
-  auto add = [&](const config_entry_ptr& x) {
-    if (x && x->gray(rollout_name) && (is_any_namespace || x->key.namespace_id == only.namespace_id)
-        && (only.group.empty() || x->key.group == only.group)
-        && (only.data_id.empty() || x->key.data_id == only.data_id))
-      found.push_back(x);
-    return true;
-  };
-  if (may_match_many(c))
-    c.context().configs.table.for_each(add);
-  else
-    add(c.context().configs.table.find(only));
-  std::ranges::sort(found, {}, &config_entry::key);
+  auto& table = c.context().configs.table;
+  auto found = may_match_many(c) ? table.with_rollouts() : std::vector{table.find(only)};
+  std::erase_if(found, [&](const config_entry_ptr& x) {
+    return !(x && x->gray(rollout_name)
+             && (is_any_namespace || x->key.namespace_id == only.namespace_id)
+             && (only.group.empty() || x->key.group == only.group)
+             && (only.data_id.empty() || x->key.data_id == only.data_id));
+  });
   return found;
 }
 
