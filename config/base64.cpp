@@ -1,29 +1,47 @@
 #include "config/base64.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 
 namespace nacre {
 
-std::optional<std::string> from_base64(std::string_view encoded) {
+namespace {
+
+constexpr std::uint8_t no_digit = 0xFF;
+
+/// By character, for both alphabets.
+constexpr auto base64_values = [] {
   constexpr std::string_view alphabet =
-    "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/-_";
-  constexpr std::size_t second_alphabet = 64; // its last two digits
+    "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+  std::array<std::uint8_t, 256> all{};
+  all.fill(no_digit);
+  for (std::size_t i = 0; i < alphabet.size(); ++i)
+    all[static_cast<unsigned char>(alphabet[i])] = static_cast<std::uint8_t>(i);
+  all['-'] = all['+'];
+  all['_'] = all['/'];
+  return all;
+}();
+
+} // namespace
+
+std::optional<std::string> from_base64(std::string_view encoded) {
   auto digits = encoded.substr(0, encoded.find('='));
   if (encoded.find_first_not_of('=', digits.size()) != encoded.npos)
     return std::nullopt;
-  std::string bytes;
+  std::string bytes(digits.size() * 6 / 8, '\0');
+  char* next = bytes.data();
   std::uint32_t bits = 0;
   int waiting = 0; // how many of the lowest bits are not in `bytes` yet
   for (char c : digits) {
-    auto value = alphabet.find(c);
-    if (value == alphabet.npos)
+    auto value = base64_values[static_cast<unsigned char>(c)];
+    if (value == no_digit)
       return std::nullopt;
-    bits = bits << 6 | static_cast<std::uint32_t>(value < second_alphabet ? value : value - 2);
+    bits = bits << 6 | value;
     waiting += 6;
     if (waiting >= 8) {
       waiting -= 8;
-      bytes += static_cast<char>(bits >> waiting & 0xFF);
+      *next++ = static_cast<char>(bits >> waiting & 0xFF);
     }
   }
   return bytes;
