@@ -29,7 +29,9 @@ add_test(NAME bench_discovery COMMAND Python3::Interpreter -m bench.discovery --
                                       --echo $<TARGET_FILE:udp_echo> --streams 20 --rounds 1)
 add_test(NAME bench_sites COMMAND Python3::Interpreter -m bench.sites --nacre $<TARGET_FILE:nacre> --services 1000
                                   --followers 2 --branches 3 --seconds 1)
+add_test(NAME bench_operations COMMAND Python3::Interpreter -m bench.operations --nacre $<TARGET_FILE:nacre>
+                                       --scale 0.02)
 set_tests_properties(bench_memory_parts bench_compare bench_figures bench_instructions bench_large_lists
                      bench_replication bench_cluster bench_crowd_return bench_arrivals bench_config_growth
-                     bench_ten_million bench_discovery bench_sites
+                     bench_ten_million bench_discovery bench_sites bench_operations
                      PROPERTIES LABELS bench TIMEOUT 300 RUN_SERIAL ON WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
