@@ -83,6 +83,16 @@ void directory::replace_actor(const service_key_view& name, const service_actor&
 }
 
 std::vector<service_view_ptr> directory::listed_views(std::string_view namespace_id) const {
+  // A look-up costs several times as much as passing by a service.
+  if (!namespace_id.empty() && listed_in(std::string(namespace_id)) * 8 < size_) {
+    std::vector<service_view_ptr> views;
+    for_each_listed({namespace_id, "", ""}, [&](const service_ref& key) {
+      if (auto view = find(key->view()); view && view->listed)
+        views.push_back(std::move(view));
+      return true;
+    });
+    return views;
+  }
   return views_if([&](const service_view& x) {
     return x.listed && (namespace_id.empty() || x.key->namespace_id == namespace_id);
   });
