@@ -44,12 +44,13 @@ absent_instances count_absent(const service_view& x) {
 std::vector<service_view_ptr> unavailable_services(const node_context& node) {
   auto recently = node.clock.wall() - std::chrono::hours(1);
   auto views = node.naming.directory.views_if([&](const service_view& x) {
-    return x.has_instances() || !x.subscribers.empty() || (x.listed && x.changed_at > recently);
+    return (x.has_instances() || !x.subscribers.empty() || (x.listed && x.changed_at > recently))
+           && !has_live_instance(x);
   });
   std::erase_if(views, [&](const service_view_ptr& x) {
     // Operators create services in advance, to give them settings.
     bool is_prepared = !x->has_instances() && !node.naming.had_instances(x->key->view());
-    return has_live_instance(*x) || is_prepared || !(x->listed || is_missed(node, *x));
+    return is_prepared || !(x->listed || is_missed(node, *x));
   });
   return views;
 }

@@ -38,7 +38,7 @@ std::string instance_state::why() const {
 
 void for_each_state(const service_view& service, std::string_view address,
                     const std::function<void(const instance_state&)>& f) {
-  bool is_protected = service.select_for_callers({}).reaches_protection;
+  std::optional<bool> is_protected; // reads all instances, so only after a match
   service.publications.for_each([&](const publication_ptr& x) {
     for (auto& one : x->instances) {
       if (!address.empty() && !is_address_of(address, one.ip, one.port))
@@ -48,7 +48,9 @@ void for_each_state(const service_view& service, std::string_view address,
         if (auto i = service.overrides->find(one.metadata_id()); i != service.overrides->end())
           changed = i->second.get();
       auto effective = changed ? with_override(one, *changed) : one;
-      bool shown_healthy = effective.healthy || is_protected;
+      if (!effective.healthy && !is_protected)
+        is_protected = service.select_for_callers({}).reaches_protection;
+      bool shown_healthy = effective.healthy || is_protected == true;
       f({*x, one, changed, std::move(effective), shown_healthy,
          service.foreign && service.foreign->hides(one.cluster_name)});
     }
