@@ -1,4 +1,7 @@
 # Tests that start real processes. README.md describes them.
+if(EXISTS ${CMAKE_SOURCE_DIR}/build/python/installed) # by scripts/build, with requirements.txt
+  set(Python3_EXECUTABLE ${CMAKE_SOURCE_DIR}/build/python/bin/python3)
+endif()
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 
 # Nodes without optimisation or in an emulator get more time before they count as hanging.
