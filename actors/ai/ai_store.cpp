@@ -55,7 +55,8 @@ std::string name_in_content(node_context& node, const config_entry& list, patien
   auto name = text_of(stored.root()["name"]);
   if (utf16_length(name) > ai_name_chars_max)
     name.clear();
-  node.configs.ai_names.keep(list.formal.md5, name);
+  node.configs.ai_names.keep(list.formal.md5, std::make_shared<const std::string>(name),
+                             name.size());
   return name;
 }
 

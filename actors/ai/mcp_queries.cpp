@@ -263,7 +263,8 @@ std::variant<std::string, error> describe_mcp_server(node_context& node, const m
     return *missing;
   auto& answer = std::get<poll_answer>(made);
   if (x.for_sdk)
-    node.configs.mcp_answers.keep(query, answer);
+    node.configs.mcp_answers.keep(query, std::make_shared<const poll_answer>(answer),
+                                  answer.json.size());
   return std::move(answer.json);
 }
 

@@ -52,7 +52,7 @@ resource_ptr resource_of(node_context& node, const config_entry& entry, patience
   if (!parsed)
     return nullptr;
   auto x = std::make_shared<const resource>(std::move(*parsed));
-  node.configs.ai_resources.keep(entry.formal, x);
+  node.configs.ai_resources.keep(entry.formal.md5, x, entry.formal.bytes);
   return x;
 }
 

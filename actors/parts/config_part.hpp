@@ -10,9 +10,9 @@
 #include "actors/tables/change_ranking.hpp"
 #include "actors/tables/config_contents.hpp"
 #include "actors/tables/config_table.hpp"
-#include "actors/tables/listed_names.hpp"
-#include "actors/tables/parsed_resources.hpp"
-#include "actors/tables/poll_answers.hpp"
+#include "actors/tables/poll_answer.hpp"
+#include "containers/bounded_cache.hpp"
+#include "protocol/ai/resource.hpp"
 #include "protocol/log_limiter.hpp"
 
 namespace nacre {
@@ -24,9 +24,14 @@ struct config_part {
   config_table table;
   config_contents contents;
   change_ranking changes;
-  poll_answers mcp_answers;
-  listed_names ai_names;
-  parsed_resources ai_resources;
+
+  static constexpr std::size_t ai_cache_bytes_max = std::size_t{16} << 20;
+  /// What clients poll, by their query. Readers check whether an answer still applies.
+  bounded_cache<poll_answer> mcp_answers{ai_cache_bytes_max};
+  /// The names of MCP servers and agents that only their list of versions contains, by its md5.
+  bounded_cache<std::string> ai_names{ai_cache_bytes_max};
+  /// Prompts, skills and AgentSpecs without their contents, by the md5 of their configuration.
+  bounded_cache<ai::resource> ai_resources{ai_cache_bytes_max};
 
   /// Drafts, and the namespaces that require them. Never null. `state_publisher` replaces it.
   cell<std::shared_ptr<const review_state>> reviews{std::make_shared<const review_state>()};
