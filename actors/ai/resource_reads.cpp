@@ -29,6 +29,29 @@ const resource_version* labelled_version(const resource& x, resource_kind kind,
   return kind == resource_kind::skill ? nullptr : x.latest(); // as in Nacos
 }
 
+/// Null if the configuration is no resource.
+resource_ptr outline_of(node_context& node, const config_entry& entry) {
+  if (!entry.formal)
+    return nullptr;
+  if (auto known = node.configs.ai_outlines.find(entry.formal.md5))
+    return known;
+  auto whole = resource_of(node, entry);
+  if (!whole)
+    return nullptr;
+  auto x = std::make_shared<resource>(resource{.name = whole->name,
+                                               .biz_tags = whole->biz_tags,
+                                               .is_enabled = whole->is_enabled,
+                                               .updated_ms = whole->updated_ms});
+  auto bytes = x->name.size() + x->biz_tags.size();
+  if (const auto* latest = whole->latest()) {
+    x->versions.push_back(
+      {.version = latest->version, .state = latest->state, .description = latest->description});
+    bytes += sizeof(resource_version) + latest->version.size() + latest->description.size();
+  }
+  node.configs.ai_outlines.keep(entry.formal.md5, x, bytes);
+  return x;
+}
+
 } // namespace
 
 error no_resource(const resource_name& name) {
@@ -64,14 +87,14 @@ resource_ptr required_resource(node_context& node, const resource_name& name, pa
   return x;
 }
 
-std::vector<resource_ptr> all_resources(node_context& node, const std::string& namespace_id,
-                                        resource_kind kind) {
-  std::vector<resource_ptr> all;
+std::vector<listed_resource> all_resources(node_context& node, const std::string& namespace_id,
+                                           resource_kind kind) {
+  std::vector<listed_resource> all;
   for (auto& entry : entries_of(node, namespace_id, resource_name::group_of(kind)))
-    if (auto x = resource_of(node, *entry);
-        x && resource_name(kind, namespace_id, x->name).key() == entry->key)
-      all.push_back(std::move(x));
-  std::ranges::stable_sort(all, std::greater(), &resource::updated_ms);
+    if (auto x = outline_of(node, *entry);
+        x && resource_name(kind, namespace_id, x->name).id() == entry->key.data_id)
+      all.push_back({std::move(entry), std::move(x)});
+  std::ranges::stable_sort(all, std::greater(), [](auto& x) { return x.outline->updated_ms; });
   return all;
 }
 

@@ -20,9 +20,17 @@ resource_ptr resource_of(node_context& node, const config_entry& entry,
 resource_ptr required_resource(node_context& node, const resource_name& name,
                                patience how = patience::disk);
 
+/// A row of a list. Only the rows of the page need `resource_of` their entry.
+struct listed_resource {
+  config_entry_ptr entry;
+  /// What lists filter and sort by: the name, tags, state and time, and the latest version with
+  /// its description.
+  resource_ptr outline;
+};
+
 /// The most recently changed one first.
-std::vector<resource_ptr> all_resources(node_context& node, const std::string& namespace_id,
-                                        resource_kind kind);
+std::vector<listed_resource> all_resources(node_context& node, const std::string& namespace_id,
+                                           resource_kind kind);
 
 /// A version whose content has not been read yet.
 struct found_version {

@@ -32,6 +32,8 @@ struct config_part {
   bounded_cache<std::string> ai_names{ai_cache_bytes_max};
   /// Prompts, skills and AgentSpecs without their contents, by the md5 of their configuration.
   bounded_cache<ai::resource> ai_resources{ai_cache_bytes_max};
+  /// The same for `listed_resource::outline`.
+  bounded_cache<ai::resource> ai_outlines{ai_cache_bytes_max};
 
   /// Drafts, and the namespaces that require them. Never null. `state_publisher` replaces it.
   cell<std::shared_ptr<const review_state>> reviews{std::make_shared<const review_state>()};

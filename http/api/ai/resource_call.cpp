@@ -193,12 +193,15 @@ reply list_resources(const http_call& c,
   auto tag = c.search_text(c.optional(is_prompt ? "bizTags" : "bizTag"));
   bool is_exact = is_prompt ? !is_partial_search(c) : c.optional("search") == "accurate";
   auto all = ai::all_resources(c.context(), ai_namespace(c), kind.kind);
-  std::erase_if(all, [&](auto& x) {
+  std::erase_if(all, [&](auto& row) {
+    auto& x = row.outline;
     bool has_name =
       name.empty() || (is_exact ? x->name == name : find_ignore_case(x->name, name) != name.npos);
     return !has_name || x->biz_tags.find(tag) == tag.npos;
   });
-  return resource_page(c, all.size(), [&](auto& out, std::size_t i) { write(out, c, *all[i]); });
+  return resource_page(c, all.size(), [&](auto& out, std::size_t i) {
+    write(out, c, *ai::resource_of(c.context(), *all[i].entry));
+  });
 }
 
 void write_life_cycle(json_writer& out, const http_call& c, const ai::resource& x) {

@@ -118,7 +118,8 @@ std::optional<reply> search_skills(http_call& c) {
              "tagsAll can have at most " + std::to_string(tags_max) + " tags");
   auto space = ai_namespace(c);
   auto all = ai::all_resources(c.context(), space, ai::resource_kind::skill);
-  std::erase_if(all, [&](auto& x) {
+  std::erase_if(all, [&](auto& row) {
+    auto& x = row.outline;
     auto tags = wanted.empty() ? std::vector<std::string>() : x->tags();
     auto has_query = [&](auto& text) { return find_ignore_case(text, query) != query.npos; };
     return !x->is_enabled || !x->latest()
@@ -127,8 +128,9 @@ std::optional<reply> search_skills(http_call& c) {
                                    [&](auto tag) { return std::ranges::count(tags, tag) > 0; });
   });
   return resource_page(c, all.size(), [&](json_writer& out, std::size_t i) {
-    out.field("namespaceId", space).field("name", all[i]->name);
-    out.field("description", all[i]->latest()->description).field("updateTime", all[i]->updated_ms);
+    auto& x = *all[i].outline;
+    out.field("namespaceId", space).field("name", x.name);
+    out.field("description", x.latest()->description).field("updateTime", x.updated_ms);
   });
 }
 
