@@ -37,27 +37,40 @@ struct service_filter {
 };
 
 /// The matching services of a namespace, sorted.
-std::vector<service_view_ptr> matching_services(const http_call& c, std::string_view namespace_id,
-                                                const service_filter& filter) {
+std::vector<service_ref> matching_services(const http_call& c, std::string_view namespace_id,
+                                           const service_filter& filter) {
   auto& directory = c.context().naming.directory;
-  std::vector<service_view_ptr> views;
+  auto has_instances = [&](const service_ref& key) {
+    auto view = directory.find(key->view());
+    return view && !view->publications.empty();
+  };
+  std::vector<service_ref> keys;
   directory.for_each_listed({namespace_id, "", ""}, [&](const service_ref& key) {
-    if (matches_parts(key->name, filter.name_part) && matches_parts(key->group, filter.group_part))
-      if (auto view = directory.find(key->view()); view && view->listed)
-        if (!filter.ignore_empty || !view->publications.empty())
-          views.push_back(std::move(view));
+    if (matches_parts(key->name, filter.name_part) && matches_parts(key->group, filter.group_part)
+        && (!filter.ignore_empty || has_instances(key)))
+      keys.push_back(key);
     return true;
   });
+  return keys;
+}
+
+/// Lacks the services that have been removed meanwhile.
+std::vector<service_view_ptr> views_of_page(const http_call& c, const std::vector<service_ref>& all,
+                                            std::int64_t page, std::int64_t size) {
+  std::vector<service_view_ptr> views;
+  for (auto& key : page_of(all, page, size))
+    if (auto view = c.context().naming.directory.find(key->view()); view && view->listed)
+      views.push_back(std::move(view));
   return views;
 }
 
 /// A page of services with all of their instances. Refuses a page of several services that together
 /// have too many instances, because the response is built in memory.
 std::vector<service_view_ptr> page_with_instances(const http_call& c,
-                                                  const std::vector<service_view_ptr>& all,
+                                                  const std::vector<service_ref>& all,
                                                   std::int64_t page, std::int64_t size) {
   constexpr std::size_t instances_max = 200'000;
-  auto shown = page_of(all, page, size);
+  auto shown = views_of_page(c, all, page, size);
   std::size_t instances = 0;
   for (auto& view : shown)
     instances += view->instances;
@@ -185,7 +198,7 @@ std::optional<reply> list_services_v1(http_call& c) {
     out.end_array();
   } else {
     out.begin_object().field("count", all.size()).key("serviceList").begin_array();
-    for (auto& view : page_of(all, page, size))
+    for (auto& view : views_of_page(c, all, page, size))
       write_summary(out, *view);
     out.end_array().end_object();
   }
@@ -202,7 +215,8 @@ std::optional<reply> list_services_v3(http_call& c) {
   bool ignore_empty = c.flag("ignoreEmptyService", false) && !with_instances;
   auto all =
     matching_services(c, ns, {c.search_text(name_part), c.search_text(group_part), ignore_empty});
-  auto shown = with_instances ? page_with_instances(c, all, page, size) : page_of(all, page, size);
+  auto shown =
+    with_instances ? page_with_instances(c, all, page, size) : views_of_page(c, all, page, size);
   json_writer out;
   begin_page(out, all.size(), page, size);
   for (auto& view : shown)
