@@ -79,7 +79,8 @@ error describe_skill(uploaded_resource& x) {
     return invalid_upload("SKILL.md is not UTF-8. Save it with that encoding");
   auto header = read_skill_header(text_of_file(x, "SKILL.md"));
   if (!header)
-    return invalid_upload("SKILL.md must start with a header between two lines ---");
+    return invalid_upload(
+      "SKILL.md must start with a header of at most 64 KiB between two lines ---");
   if (header->name.empty() || header->description.empty())
     return {400, result_code::parameter_missing,
             "the header of SKILL.md needs a name and a description"};
