@@ -1,19 +1,31 @@
 """The SDKs: how each is installed with the client of its registry, and how its driver is run."""
 
+import functools
 import pathlib
 import platform
 import re
 import shutil
 import subprocess
-import sys
 
+from tests.harness.checks import Unavailable
 from tests.harness.downloads import fetch, installed
 from tests.harness.not_judged import not_judged
 from tests.harness.ports import PORTS
 
 HERE = pathlib.Path(__file__).resolve().parent
 
-VERSION_OPTIONS = {"go": "version", "cargo": "--version"}
+# A kit is skipped if one of its tools is older.
+OLDEST_VERSIONS = {
+    "cargo": (1, 100),
+    "go": (1, 27),
+    "java": (25,),
+    "javac": (25,),
+    "mvn": (3, 10),
+    "node": (26,),
+    "python3": (3, 15),
+}
+# Without batch mode, Maven may print colour codes, which contain digits.
+VERSION_OPTIONS = {"go": ["version"], "mvn": ["--batch-mode", "--version"]}
 
 
 def install_usable(kinds, options):
@@ -28,15 +40,16 @@ def install_usable(kinds, options):
     return usable
 
 
+@functools.cache
 def version_of(tool):
-    text = subprocess.run([tool, VERSION_OPTIONS[tool]], capture_output=True, text=True, check=False).stdout
-    found = re.search(r"(\d+)\.(\d+)", text)
-    return (int(found[1]), int(found[2])) if found else (0, 0)
+    """@returns its major and minor version. The first release of a JDK prints only the major one"""
+    command = [tool, *VERSION_OPTIONS.get(tool, ["--version"])]
+    text = subprocess.run(command, capture_output=True, text=True, check=False).stdout
+    found = re.search(r"(\d+)(?:\.(\d+))?", text)
+    return (int(found[1]), int(found[2] or 0)) if found else (0, 0)
 
 
 class Kit:
-    # The oldest versions of its tools that can build it.
-    tool_versions = {}
     # What it keeps its instances by: "http" by beats, "grpc" by a connection.
     protocol = "http"
     # Whether the node pushes to it; else it polls.
@@ -90,12 +103,14 @@ class Kit:
         for tool in self.tools:
             if shutil.which(tool) is None:
                 return tool
-            if (oldest := self.tool_versions.get(tool)) and version_of(tool) < oldest:
-                return f"{tool} {oldest[0]}.{oldest[1]} or newer"
+            if (oldest := OLDEST_VERSIONS.get(tool)) and version_of(tool) < oldest:
+                return f"{tool} {'.'.join(map(str, oldest))} or newer"
         return None
 
     def install(self, log=None):
         """Installs what is not there yet. Without `log`, the tools write to the output of this program."""
+        if tool := self.missing_tool():
+            raise Unavailable(f"not installed: {tool}")
 
         def run_commands(folder):
             print(f"installing {self.name}", flush=True)
@@ -251,13 +266,13 @@ class Python(Kit):
     driver = "driver.py"
 
     def missing_tool(self):
-        probe = [sys.executable, "-c", "import venv, ensurepip"]
-        if subprocess.run(probe, stderr=subprocess.DEVNULL).returncode:
-            return "venv with pip"
-        return super().missing_tool()
+        if tool := super().missing_tool():
+            return tool
+        probe = ["python3", "-c", "import venv, ensurepip"]
+        return "venv with pip" if subprocess.run(probe, stderr=subprocess.DEVNULL).returncode else None
 
     def install_commands(self):
-        yield [sys.executable, "-m", "venv", "venv"]
+        yield ["python3", "-m", "venv", "venv"]
         package = f"{self.package}=={self.version}"
         yield ["venv/bin/python", "-m", "pip", "install", "--disable-pip-version-check", package]
 
@@ -302,24 +317,25 @@ class Python32(Python):
     variants = {"accepting-empty": {"DRIVER_ACCEPTS_EMPTY_LISTS": "1"}}
 
 
-class McpTools(Python):
+class McpTools(Kit):
     """nacos-mcp-wrapper and nacos-mcp-router. Only ai_test.py uses them."""
 
     name = "mcp tools"
+    tools = ("micromamba",)
+    inputs = ()
 
     def install_commands(self):
-        yield [sys.executable, "-m", "venv", "venv"]
-        install = ["venv/bin/python", "-m", "pip", "install", "--disable-pip-version-check"]
-        yield [*install, "nacos-mcp-wrapper-python==1.1.0", "mcp==1.30.0", "chromadb", "requests"]
-        # The router asks for Python 3.12, but also runs with that of Debian 12.
-        yield [*install, "--no-deps", "--ignore-requires-python", "nacos-mcp-router==0.2.2"]
+        # The wrapper pins pydantic 2.11.3, which has no build for a newer Python. It also needs mcp 1.x.
+        prefix = str(self.folder.absolute() / "venv")
+        yield ["micromamba", "create", "-y", "-q", "-p", prefix, "-c", "conda-forge", "python=3.13", "pip"]
+        packages = ["nacos-mcp-wrapper-python==1.1.0", "nacos-mcp-router==0.2.2", "mcp==1.30.0"]
+        yield ["venv/bin/python", "-m", "pip", "install", "--disable-pip-version-check", *packages]
 
 
 class Go(Kit):
     name = "go 2.3.5"
     language = "go"
     tools = ("go",)
-    tool_versions = {"go": (1, 21)}
     inputs = tuple(HERE / "go" / name for name in ("go.mod", "driver.go", "configs.go"))
     protocol = "grpc"
     registers_batches = True
@@ -353,7 +369,6 @@ class Rust(Kit):
     name = "rust 0.8.0"
     language = "rust"
     tools = ("cargo",)
-    tool_versions = {"cargo": (1, 85)}
     inputs = tuple(HERE / "rust" / x for x in ("Cargo.toml", "src/main.rs", "src/configs.rs"))
     protocol = "grpc"
     registers_batches = True

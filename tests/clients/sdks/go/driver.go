@@ -132,7 +132,7 @@ func run(client naming_client.INamingClient, x command) (any, error) {
 
 func main() {
 	servers := []constant.ServerConfig{}
-	for _, address := range strings.Split(os.Args[1], ",") {
+	for address := range strings.SplitSeq(os.Args[1], ",") {
 		host, portText, err := net.SplitHostPort(address)
 		must(err)
 		port, err := strconv.ParseUint(portText, 10, 16)

@@ -63,7 +63,7 @@ func run(client naming_client.INamingClient, x command) (any, error) {
 
 func main() {
 	servers := []constant.ServerConfig{}
-	for _, address := range strings.Split(os.Args[1], ",") {
+	for address := range strings.SplitSeq(os.Args[1], ",") {
 		x := netip.MustParseAddrPort(address)
 		servers = append(servers, *constant.NewServerConfig(x.Addr().String(), uint64(x.Port())))
 	}
