@@ -10,9 +10,8 @@ from tests.harness.peers import java
 from tests.harness.program import require
 
 HERE = pathlib.Path(__file__).resolve().parent
-GENERATOR = "org.openapitools:openapi-generator-cli:7.16.0"
-# Later major versions need a newer Node.js than Debian 12 has.
-REDOCLY = "@redocly/cli@1.34.21"
+GENERATOR = "org.openapitools:openapi-generator-cli:7.27.0"
+REDOCLY = "@redocly/cli@2.101.1"
 # As in docs/http-api.md.
 GENERATOR_OPTIONS = {
     "python": [],
