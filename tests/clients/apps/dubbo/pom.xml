@@ -6,9 +6,9 @@
   <version>1</version>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <dubbo.version>3.3.5</dubbo.version>
+    <dubbo.version>3.3.7</dubbo.version>
     <nacos.version>2.5.1</nacos.version>
     <!-- Set by the caller: nothing is built inside the source tree. -->
     <stacks.build>${java.io.tmpdir}/nacre-stacks-dubbo</stacks.build>
@@ -28,13 +28,13 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
-      <version>2.0.16</version>
+      <version>2.0.20</version>
     </dependency>
     <!-- Dubbo 2.7 uses it without declaring it. -->
     <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
-      <version>32.1.3-jre</version>
+      <version>33.8.0-jre</version>
     </dependency>
   </dependencies>
 
@@ -45,12 +45,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.16.0</version>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.11.0</version>
       </plugin>
     </plugins>
   </build>
