@@ -9,7 +9,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 
 
 class GrpcJava(kits.Kit):
-    name = "grpc-java 1.85.1"
+    name = "grpc-java 1.86.0"
     language = "java"
     tools = ("java", "javac", "mvn")
     inputs = (HERE / "java/pom.xml", HERE / "java/Client.java")
@@ -26,10 +26,9 @@ class GrpcJava(kits.Kit):
 
 
 class GrpcGo(kits.Kit):
-    name = "grpc-go 1.85.0"
+    name = "grpc-go 1.86.0"
     language = "go"
     tools = ("go",)
-    tool_versions = {"go": (1, 26)}
     inputs = (HERE / "go/go.mod", HERE / "go/client.go")
 
     def install_commands(self):
@@ -43,7 +42,7 @@ class GrpcGo(kits.Kit):
 
 
 class GrpcIo(kits.Python):
-    version = "1.85.1"
+    version = "1.86.1"
     name = f"grpcio {version}"
     package = "grpcio"
 
@@ -52,10 +51,9 @@ class GrpcIo(kits.Python):
 
 
 class Tonic(kits.Kit):
-    name = "tonic 0.14.9"
+    name = "tonic 0.14.11"
     language = "rust"
     tools = ("cargo",)
-    tool_versions = {"cargo": (1, 85)}
     inputs = (HERE / "rust/Cargo.toml", HERE / "rust/src/main.rs")
 
     def install_commands(self):

@@ -12,7 +12,7 @@ CLIENTS = pathlib.Path(__file__).resolve().parent / "clients"
 
 
 class GrpcXdsJava(kits.Kit):
-    name = "grpc-xds 1.85.1"
+    name = "grpc-xds 1.86.0"
     tools = ("java", "javac", "mvn")
     inputs = (CLIENTS / "pom.xml", CLIENTS / "Consumer.java")
 

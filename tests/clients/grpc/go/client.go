@@ -135,7 +135,7 @@ func (x stream) receive() []byte {
 
 // expect takes so many messages of this size, and the end of the stream.
 func (x stream) expect(count, size int) {
-	for i := 0; i < count; i++ {
+	for range count {
 		check(len(x.receive()) == size, "another size")
 	}
 	x.expectEnd()
@@ -193,7 +193,7 @@ func serverStream(x echo) { x.many(soon(), 10_000, 100).expect(10_000, 100) }
 
 func clientStream(x echo) {
 	stream := x.stream(soon(), "Collect")
-	for i := 0; i < 10_000; i++ {
+	for range 10_000 {
 		stream.send(pattern(100))
 	}
 	must(stream.CloseSend())
@@ -204,15 +204,13 @@ func clientStream(x echo) {
 // atOnce makes so many calls and waits for none before all are begun.
 func atOnce(x echo, count int) *sync.WaitGroup {
 	var all sync.WaitGroup
-	for i := 0; i < count; i++ {
-		all.Add(1)
-		go func() {
-			defer all.Done()
+	for i := range count {
+		all.Go(func() {
 			request := []byte(fmt.Sprint(i))
 			answer, err := x.call(soon(), "/nacre.Echo/Unary", request)
 			must(err)
 			check(bytes.Equal(answer, request), "another message")
-		}()
+		})
 	}
 	return &all
 }

@@ -1,5 +1,5 @@
 module client
 
-go 1.26
+go 1.27
 
-require google.golang.org/grpc v1.85.0
+require google.golang.org/grpc v1.86.0
