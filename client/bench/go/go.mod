@@ -1,5 +1,5 @@
 module bench
 
-go 1.21
+go 1.27
 
 require github.com/nacos-group/nacos-sdk-go/v2 v2.3.5

@@ -62,20 +62,18 @@ func selections(client naming_client.INamingClient, threads int) int64 {
 	var running sync.WaitGroup
 	param := vo.SelectOneHealthInstanceParam{ServiceName: serviceName(0)}
 	start := time.Now()
-	for i := 0; i < threads; i++ {
-		running.Add(1)
-		go func() {
-			defer running.Done()
+	for range threads {
+		running.Go(func() {
 			selected := int64(0)
 			for !over.Load() {
-				for j := 0; j < 100; j++ {
+				for range 100 {
 					if found, err := client.SelectOneHealthyInstance(param); err == nil && found != nil {
 						selected++
 					}
 				}
 			}
 			total.Add(selected)
-		}()
+		})
 	}
 	time.Sleep(time.Second)
 	over.Store(true)
@@ -85,7 +83,7 @@ func selections(client naming_client.INamingClient, threads int) int64 {
 
 func main() {
 	servers := []constant.ServerConfig{}
-	for _, address := range strings.Split(os.Args[1], ",") {
+	for address := range strings.SplitSeq(os.Args[1], ",") {
 		host, portText, err := net.SplitHostPort(address)
 		must(err)
 		port, err := strconv.ParseUint(portText, 10, 16)

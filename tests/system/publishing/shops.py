@@ -30,7 +30,6 @@ class SpringShop(Spring2023):
 class GoShop(Kit):
     name = "go shop"
     tools = ("go",)
-    tool_versions = {"go": (1, 21)}
     inputs = (HERE / "go/go.mod", HERE / "go/shop.go")
 
     def install_commands(self):

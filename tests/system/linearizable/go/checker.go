@@ -15,7 +15,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"sort"
+	"slices"
 	"time"
 
 	"github.com/anishathalye/porcupine"
@@ -51,8 +51,8 @@ type verdict struct {
 }
 
 var register = porcupine.Model{
-	Init: func() interface{} { return int64(absent) },
-	Step: func(state, input, output interface{}) (bool, interface{}) {
+	Init: func() any { return int64(absent) },
+	Step: func(state, input, output any) (bool, any) {
 		x := input.(operation)
 		if x.Kind == "read" {
 			return state.(int64) == x.Value, state
@@ -63,28 +63,13 @@ var register = porcupine.Model{
 		}
 		return true, x.Value
 	},
-	DescribeOperation: func(input, output interface{}) string {
+	DescribeOperation: func(input, output any) string {
 		x := input.(operation)
 		if x.Return == nil {
 			return fmt.Sprintf("%s %d, unknown", x.Kind, x.Value)
 		}
 		return fmt.Sprintf("%s %d", x.Kind, x.Value)
 	},
-}
-
-// Go 1.19, which Debian 12 has, lacks min and max.
-func min(a, b int64) int64 {
-	if a < b {
-		return a
-	}
-	return b
-}
-
-func max(a, b int64) int64 {
-	if a > b {
-		return a
-	}
-	return b
 }
 
 func mayHaveSeen(y, x operation) bool {
@@ -200,8 +185,8 @@ func judge(history map[string][]operation, pictures string) (verdict, error) {
 			}
 		}
 	}
-	sort.Strings(result.Illegal)
-	sort.Strings(result.Undecided)
+	slices.Sort(result.Illegal)
+	slices.Sort(result.Undecided)
 	return result, nil
 }
 

@@ -1,8 +1,8 @@
 module shop
 
-go 1.21
+go 1.27
 
 require (
 	github.com/nacos-group/nacos-sdk-go/v2 v2.3.5
-	gopkg.in/yaml.v3 v3.0.1
+	go.yaml.in/yaml/v3 v3.0.6
 )

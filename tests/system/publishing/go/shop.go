@@ -16,7 +16,7 @@ import (
 	"github.com/nacos-group/nacos-sdk-go/v2/clients"
 	"github.com/nacos-group/nacos-sdk-go/v2/common/constant"
 	"github.com/nacos-group/nacos-sdk-go/v2/vo"
-	"gopkg.in/yaml.v3"
+	"go.yaml.in/yaml/v3"
 )
 
 var isHealthy atomic.Bool
@@ -50,7 +50,7 @@ func apply(content string) {
 
 func main() {
 	servers := []constant.ServerConfig{}
-	for _, address := range strings.Split(os.Args[1], ",") {
+	for address := range strings.SplitSeq(os.Args[1], ",") {
 		host, portText, err := net.SplitHostPort(address)
 		must(err)
 		port, err := strconv.ParseUint(portText, 10, 16)
