@@ -14,7 +14,7 @@ from tests.harness.peers.peer import TIMEOUT_S, Peer
 from tests.harness.ports import PORTS
 from tests.harness.program import require
 
-ARTIFACT = "org.keycloak:keycloak-quarkus-dist:26.4.7:tar.gz"
+ARTIFACT = "org.keycloak:keycloak-quarkus-dist:26.7.3:tar.gz"
 ADMIN = "admin"
 
 
