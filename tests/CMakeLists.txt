@@ -1,4 +1,5 @@
 # The programs of the unit tests. programs.cmake lists the tests that start real processes.
+include(doctest.cmake)
 include(groups.cmake)
 
 file(GLOB kit_sources CONFIGURE_DEPENDS kit/*.cpp kit/hook/undescribed.cpp)

@@ -1,3 +1,5 @@
+include(${root}/tests/doctest.cmake)
+
 # Unit tests, which also use internal code.
 file(GLOB sources CONFIGURE_DEPENDS core/*.cpp io/*.cpp nacos1/*.cpp)
 add_executable(nacre_client_tests)
