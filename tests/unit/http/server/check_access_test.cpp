@@ -498,7 +498,8 @@ struct password_node : deterministic {
 
   protected_api node;
   int checks = 0;
-  access_keeper_actor keeper = sys.spawn([this] { return behaviour(); });
+  // Without an argument, CAF dereferences a null pointer.
+  access_keeper_actor keeper = sys.spawn([this](int) { return behaviour(); }, 0);
 };
 
 } // namespace
