@@ -30,7 +30,7 @@ sys.exit(JsonStrictValidator(SchemaVersion.V1_5).validate_str(sys.stdin.read()))
 
 class Validator(kits.Python):
     package = "cyclonedx-python-lib[json-validation]"
-    version = "11.12.0"
+    version = "11.14.0"
     name = f"cyclonedx {version}"
 
 
