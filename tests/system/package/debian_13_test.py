@@ -34,7 +34,7 @@ def packages_of_other_scripts():
 
 
 def check_packages(machine, names):
-    check({"maven", "libcaf-dev", "clang-tidy-22", "gh"} <= names, f"the list is incomplete: {names}")
+    check({"slapd", "libcaf-dev", "clang-tidy-22", "gh"} <= names, f"the list is incomplete: {names}")
     listed = machine.run("apt-cache", "show", *names)
     # scripts/packages would never take a virtual package for installed.
     check_equal(names - set(re.findall(r"^Package: (.*)", listed, re.MULTILINE)), set(), "missing packages")
