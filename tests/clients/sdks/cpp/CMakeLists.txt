@@ -8,4 +8,6 @@ add_subdirectory(../../../../client client)
 find_path(RAPIDJSON_INCLUDE rapidjson/document.h REQUIRED)
 add_executable(driver driver.cpp lines.cpp services.cpp configs.cpp)
 target_include_directories(driver SYSTEM PRIVATE ${RAPIDJSON_INCLUDE})
+# Debian 12's RapidJSON has an error in a function that nobody calls.
+target_compile_options(driver PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-template-body>)
 target_link_libraries(driver PRIVATE nacre::client)
