@@ -87,7 +87,10 @@ void delayed_messages::run() {
       continue;
     }
     wakes_at_ = schedule_.empty() ? time_point::max() : schedule_.begin()->first;
-    changed_.wait_until(guard, wakes_at_);
+    if (schedule_.empty()) // the latest time would overflow where the library converts it
+      changed_.wait(guard);
+    else
+      changed_.wait_until(guard, wakes_at_);
   }
   guard.unlock();
   cancel_all();
