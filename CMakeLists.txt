@@ -79,12 +79,26 @@ if(NACRE_SANITIZE)
   endif()
 endif()
 
+# A libstdc++ that was built for an old glibc times its waits with the wall clock. Setting that clock
+# back would then stop all timers.
+include(CheckCXXSourceCompiles)
+check_cxx_source_compiles("
+  #include <condition_variable>
+  #if !defined(__GLIBCXX__) || defined(_GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT)
+  #error
+  #endif
+  int main() { return &pthread_cond_clockwait == nullptr; }" OVERLOOKS_MONOTONIC_WAITS)
+if(OVERLOOKS_MONOTONIC_WAITS)
+  add_compile_definitions(_GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT=1)
+endif()
+
 find_package(Threads REQUIRED)
 find_package(Boost 1.74 CONFIG REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(simdjson REQUIRED)
 find_package(ZLIB REQUIRED)
 find_package(SQLite3 3.35 REQUIRED) # RETURNING
+include_directories(SYSTEM ${SQLite3_INCLUDE_DIRS}) # its target has different names in CMake 3 and 4
 find_package(CLI11 REQUIRED)
 find_package(Protobuf REQUIRED)
 find_package(OpenSSL 3 REQUIRED)
@@ -115,7 +129,6 @@ find_library(LBER lber REQUIRED)
 
 # Stops with one line if an installed library lacks something that nacre uses. Otherwise, the build
 # would fail much later with many errors, or the program would not start.
-include(CheckCXXSourceCompiles)
 function(require_library name include library code)
   set(CMAKE_REQUIRED_INCLUDES ${include})
   set(CMAKE_REQUIRED_LIBRARIES ${library})
