@@ -12,6 +12,8 @@ bool has_live_instance(const service_view& x) {
   return absent.unhealthy + absent.offline < x.instances || x.foreign_instances() > 0;
 }
 
+bool counters_suffice(const service_view& x) { return !x.overrides && x.disabled == 0; }
+
 bool is_missed(const node_context& node, const service_view& x) {
   return !x.subscribers.empty() && (x.has_instances() || node.naming.had_instances(x.key->view()));
 }
@@ -24,7 +26,7 @@ bool is_taken_offline(const service_view& x) {
 
 /// Only reads the instances if the counters of the view don't suffice: there can be millions.
 absent_instances count_absent(const service_view& x) {
-  if (!x.overrides && x.disabled == 0)
+  if (counters_suffice(x))
     return {x.unhealthy};
   absent_instances result;
   x.publications.for_each([&](const publication_ptr& published) {
@@ -44,13 +46,14 @@ absent_instances count_absent(const service_view& x) {
 std::vector<service_view_ptr> unavailable_services(const node_context& node) {
   auto recently = node.clock.wall() - std::chrono::hours(1);
   auto views = node.naming.directory.views_if([&](const service_view& x) {
+    // This runs under a lock, so it reads no instances.
     return (x.has_instances() || !x.subscribers.empty() || (x.listed && x.changed_at > recently))
-           && !has_live_instance(x);
+           && !(counters_suffice(x) && has_live_instance(x));
   });
   std::erase_if(views, [&](const service_view_ptr& x) {
     // Operators create services in advance, to give them settings.
     bool is_prepared = !x->has_instances() && !node.naming.had_instances(x->key->view());
-    return is_prepared || !(x->listed || is_missed(node, *x));
+    return has_live_instance(*x) || is_prepared || !(x->listed || is_missed(node, *x));
   });
   return views;
 }
