@@ -200,7 +200,8 @@ reply list_resources(const http_call& c,
     return !has_name || x->biz_tags.find(tag) == tag.npos;
   });
   return resource_page(c, all.size(), [&](auto& out, std::size_t i) {
-    write(out, c, *ai::resource_of(c.context(), *all[i].entry));
+    auto whole = ai::resource_of(c.context(), *all[i].entry); // null only if two md5s collide
+    write(out, c, whole ? *whole : *all[i].outline);
   });
 }
 
