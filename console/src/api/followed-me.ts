@@ -26,7 +26,7 @@ export function useFollowedMe(first: Me): [Me, () => Promise<void>] {
   const live = useLive<Me>(mayFollow ? mePath : undefined).answer;
   // Only a request of its own checks the login, and not just the name.
   useEffect(() => {
-    if (live && JSON.stringify(live) !== JSON.stringify(me)) void check();
+    if (live && JSON.stringify(live) !== JSON.stringify(me)) check();
   }, [live]);
   const isWaiting = !mayFollow && (!!me.user || !me.hasAdmin);
   useEffect(() => {
