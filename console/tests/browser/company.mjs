@@ -58,8 +58,11 @@ test(
     await becomes(() => page.evaluate("navigator.clipboard.readText()"), name);
 
     await allow(name);
+    // Until the page has loaded, each part that appears sends another request.
+    const isLoaded = page.waitForRequest(/admin\/live\?.*configs%2Fmissing.*revision=/);
     await page.getByRole("link", { name: "Configurations", exact: true }).click();
     await page.getByRole("heading", { name: "Configurations", exact: true }).waitFor();
+    await isLoaded;
     await remove("v3/auth/permission", permissionOf(name));
     await waitQuietly();
 
