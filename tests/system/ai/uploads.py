@@ -18,6 +18,7 @@ from tests.system.ai.registry import data_of, started
 from tests.system.ai.resources import PROMPT, SKILLS, SPECS, change, configs, downloaded, packed, release, skill, upload
 
 MIB = 1 << 20
+UTF8_FLAG = 0x800
 UNREADABLE, INVALID = 100004, 20002
 # In GBK, the second byte of 淺 is a backslash.
 FILES = skill("pdf-tools", files={"参考/淺 说明.md": "你好\r\n".encode(), "run.sh": b"true\n", ".env.sample": b"A=1\n"})
@@ -32,7 +33,7 @@ def entries(rows, encoding, system):
 
     class Entry(zipfile.ZipInfo):
         def _encodeFilenameFlags(self):
-            return self.filename.encode(encoding), self.flag_bits
+            return self.filename.encode(encoding), self.flag_bits & ~UTF8_FLAG
 
     file = io.BytesIO()
     with zipfile.ZipFile(file, "w") as archive:
@@ -40,7 +41,7 @@ def entries(rows, encoding, system):
             entry = Entry(path)
             entry.create_system = system
             archive.writestr(entry, content, zipfile.ZIP_DEFLATED)
-    check(not any(x.flag_bits & 0x800 for x in zipfile.ZipFile(file).infolist()), "a name has the flag for UTF-8")
+    check(not any(x.flag_bits & UTF8_FLAG for x in zipfile.ZipFile(file).infolist()), "a name has the flag for UTF-8")
     return file.getvalue()
 
 
