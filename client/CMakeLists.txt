@@ -57,6 +57,8 @@ if(NACRE_CLIENT_TESTS)
   # Only the node uses a member in json_reader.hpp, which clang notices.
   target_compile_options(nacre_client_flags INTERFACE -Wall -Wextra -Wpedantic
                                                       $<$<CXX_COMPILER_ID:Clang>:-Wno-unused-private-field>)
+  # clang also reports what the templates of libstdc++ 12 use.
+  target_compile_options(nacre_client_flags INTERFACE $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>)
   if(NACRE_WERROR OR NOT DEFINED NACRE_WERROR) # only the build of the node defines it
     target_compile_options(nacre_client_flags INTERFACE -Werror)
   endif()

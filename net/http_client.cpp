@@ -9,13 +9,8 @@
 #include <boost/asio/ssl.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/write.hpp>
-
-// Beast 1.74 uses std::aligned_storage, which C++23 deprecates.
-#pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
 #include <boost/beast/core/flat_buffer.hpp>
 #include <boost/beast/http.hpp>
-#pragma GCC diagnostic pop
 
 #include "config/version.hpp"
 #include "config/visible_text.hpp"
