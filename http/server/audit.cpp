@@ -28,11 +28,13 @@ bool may_be_password(const http_call& c, const std::string& username) {
 std::string text_of(const http_call& c) {
   auto& request = c.request;
   bool is_short_json = request.body.starts_with('{') && request.body.size() <= short_body_bytes;
-  json_document body(is_short_json ? request.body : "{}");
+  std::optional<json_document> body;
+  if (is_short_json)
+    body.emplace(request.body);
   auto find = [&](std::string_view name) -> std::optional<std::string> {
     auto value = c.params.joined(name);
-    if (!value)
-      value = body.root()[name].scalar_text();
+    if (!value && body)
+      value = body->root()[name].scalar_text();
     if (value && name == "username" && may_be_password(c, *value))
       return std::nullopt;
     return value;
