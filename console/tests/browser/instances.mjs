@@ -30,15 +30,22 @@ test("an instance is taken offline", async page => {
   );
 });
 
-test("an instance is put online that its client registered as offline", async page => {
-  await choose(page, payments, payments.instances[0]);
-  await changes(
-    page,
-    () => seen(payments, payments.instances[0]),
-    () => change(page, "Put online…", "Put online", reason),
-    ["available", 1, strange],
-  );
-});
+test(
+  "an instance is put online that its client registered as offline, and no Undo empties its service",
+  async page => {
+    const [only] = payments.instances;
+    await choose(page, payments, only);
+    await change(page, "Put online…", "Put online", reason);
+    await becomes(() => seen(payments, only), ["available", 1, strange]);
+    await button(page, "Undo").click();
+    await page.getByText("would have no available instance").waitFor();
+    assert.deepEqual(await seen(payments, only), ["available", 1, strange]);
+    const target = { service: payments.name, instance: only.address };
+    await ask("nacre/admin/overrides", target, { method: "DELETE" });
+    await becomes(() => seen(payments, only), ["offline", undefined, undefined]);
+  },
+  { expects: /status 400: POST .*overrides\/undo/ },
+);
 
 test("the weight of all instances is changed", async page => {
   await open(page, `services/${orders.name}?ns=public`);
