@@ -46,6 +46,11 @@ test("a change is published to all clients", async page => {
 
 test("a change is published to some clients first, then to others, and to all", async page => {
   await open(page, `configurations/${notes}?ns=public`, ".cm-content");
+  // Until the page has followed an Undo, it shows a similar version, which the node would refuse.
+  const openCurrent = async () => {
+    await open(page, `configurations/${notes}?ns=public&tab=gray`, "table");
+    await page.reload();
+  };
   const toSome = async () => {
     await write(page, "gray");
     const fields = { "Gray release by IP": true, "IP addresses": "10.20.5.7" };
@@ -54,7 +59,7 @@ test("a change is published to some clients first, then to others, and to all", 
   await changes(page, gray(notes), toSome, [["beta", "10.20.5.7"]]);
   await open(page, `configurations/${notes}?ns=public`, ".cm-content >> text=gray");
   await toSome();
-  await open(page, `configurations/${notes}?ns=public&tab=gray`, "table");
+  await openCurrent();
   // Undo restores what the page has shown, so the page must be current before the next change.
   const widened = page.getByRole("row").filter({ hasText: "10.20.6.0/24" });
   const widen = async () => {
@@ -65,7 +70,7 @@ test("a change is published to some clients first, then to others, and to all", 
   await widened.waitFor({ state: "detached" });
   const toAll = () => change(page, "Publish to all…", "Publish to all");
   await changes(page, content(notes), toAll, "gray");
-  await open(page, `configurations/${notes}?ns=public&tab=gray`, "table");
+  await openCurrent();
   await changes(page, gray(notes), () => change(page, "Stop…", "Stop gray release"), []);
 });
 
