@@ -20,11 +20,11 @@ resource_ptr resource_of(node_context& node, const config_entry& entry,
 resource_ptr required_resource(node_context& node, const resource_name& name,
                                patience how = patience::disk);
 
-/// A row of a list. Only the rows of the page need `resource_of` their entry.
+/// A row of a list. Call `resource_of` only for the rows that are on the requested page.
 struct listed_resource {
   config_entry_ptr entry;
-  /// What lists filter and sort by: the name, tags, state and time, and the latest version with
-  /// its description.
+  /// A partial copy for filtering and sorting. It has the name, the tags, `is_enabled`, the time of
+  /// the last change, and the latest version with its description.
   resource_ptr outline;
 };
 

@@ -26,13 +26,14 @@ struct config_part {
   change_ranking changes;
 
   static constexpr std::size_t ai_cache_bytes_max = std::size_t{16} << 20;
-  /// What clients poll, by their query. Readers check whether an answer still applies.
+  /// Details of MCP servers that SDKs poll, keyed by the query. Check that an entry is still valid
+  /// before you use it.
   bounded_cache<poll_answer> mcp_answers{ai_cache_bytes_max};
-  /// The names of MCP servers and agents that only their list of versions contains, by its md5.
+  /// Names of imported MCP servers and agents, keyed by the md5 of their list of versions.
   bounded_cache<std::string> ai_names{ai_cache_bytes_max};
   /// Prompts, skills and AgentSpecs without their contents, by the md5 of their configuration.
   bounded_cache<ai::resource> ai_resources{ai_cache_bytes_max};
-  /// The same for `listed_resource::outline`.
+  /// Their outlines for lists, with the same keys. See `listed_resource`.
   bounded_cache<ai::resource> ai_outlines{ai_cache_bytes_max};
 
   /// Drafts, and the namespaces that require them. Never null. `state_publisher` replaces it.

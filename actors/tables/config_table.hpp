@@ -96,7 +96,7 @@ private:
     std::size_t operator()(const config_key& x) const;
   };
 
-  /// Whether its range of `ordered_` is read sooner than all of `dense_`. Needs the lock.
+  /// Whether reading its range of `ordered_` is faster than scanning `dense_`. Needs the lock.
   bool is_small(std::string_view namespace_id) const;
 
   mutable std::shared_mutex lock_;
