@@ -1,8 +1,10 @@
 """Measures three nodes. CPU time is that of all nodes together, and each round has new nodes.
 
-bulk    registrations over HTTP, rest, heartbeats, registrations over gRPC, and a restart
-site    gRPC clients that provide one service and subscribe to ten, at rest and during a deployment
-return  the clients of a killed node register again, in ten services or in one
+rest      no requests, without data and with instances
+failover  a write after the leader has frozen, and after it was killed. Not for other registries
+bulk      registrations over HTTP, heartbeats, registrations over gRPC, and a restart
+site      gRPC clients that provide one service and subscribe to ten, at rest and during a deployment
+return    the clients of a killed node register again, in ten services or in one
 """
 
 import argparse
@@ -14,12 +16,15 @@ from typing import Any
 from bench.cluster_bulk import bulk
 from bench.cluster_clients import return_after_kill, site
 from bench.cluster_nodes import Cluster, OtherCluster
+from bench.cluster_quiet import failover, rest
 from bench.http_load import Fleet
 from bench.rounds import Figures, add_rounds, report
 from tests.harness import program
 
 Load = Callable[[Cluster, argparse.Namespace], Figures]
 LOADS: list[tuple[str, Load]] = [
+    ("rest", rest),
+    ("failover", failover),
     ("bulk", bulk),
     ("site", lambda nodes, options: asyncio.run(site(nodes, options))),
     ("return", lambda nodes, options: asyncio.run(return_after_kill(nodes, Fleet(10, options.returning)))),
@@ -39,9 +44,10 @@ def measure(run: Any) -> None:
     """The servers alternate, so that other load on the machine disturbs all."""
     options = run.options
     servers = [x for x in ("nacre", "before", "other") if getattr(options, x)]
+    loads = [x for name, x in LOADS if options.only in (None, name) and not (options.other and x is failover)]
     rounds: dict[str, list[Figures]] = {x: [{} for _ in range(options.rounds)] for x in servers}
     for number in range(options.rounds):
-        for load in (x for name, x in LOADS if options.only in (None, name)):
+        for load in loads:
             for server in servers:
                 rounds[server][number] |= run_load(run, load, server)
     report(rounds)

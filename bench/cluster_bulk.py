@@ -67,7 +67,6 @@ def bulk(nodes: Cluster, options: argparse.Namespace) -> dict[str, float]:
     figures = {"HTTP registration, µs": cpu_us_of(nodes, registrations.run_all) / registrations.answers}
     nodes.await_list(last_service, PER_SERVICE)
     figures["memory of the largest node, MB"] = nodes.memory_mb()
-    figures["at rest, millicores"] = cpu_us_of(nodes, lambda: None, options.seconds) / options.seconds / 1e3
     figures["until all nodes list an instance, ms"] = statistics.median(spread_ms(nodes, f"new-{x}") for x in range(100))
     figures["heartbeat, µs"] = cpu_us_of(nodes, beats.run_all) / beats.answers
     figures |= grpc_figures(nodes, options.grpc_services)
