@@ -220,6 +220,7 @@ using store_actor = caf::typed_actor<
   caf::reacts_to<prepare_to_leave>,
   caf::reacts_to<remove_member>,
   caf::reacts_to<store_heard>,
+  caf::reacts_to<cluster_changed>,
   caf::reacts_to<describe_store>,
   caf::reacts_to<store_loaded>,
   caf::reacts_to<round_written>,
@@ -234,7 +235,7 @@ using store_actor = caf::typed_actor<
   // INTERNAL
   caf::reacts_to<work_on_store>,
   // INTERNAL: advance the clock of the Raft core, and time out requests.
-  caf::reacts_to<caf::tick_atom>>::extend_with<status_actor>;
+  caf::reacts_to<timer_fired>>::extend_with<status_actor>;
 
 /// One per node: has persistent instances probed, and proposes changes of their health.
 using health_check_actor = caf::typed_actor<

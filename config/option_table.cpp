@@ -1287,6 +1287,12 @@ std::vector<option_row> kubernetes_rows() {
   };
 }
 
+/// Heartbeats are too rare for a shorter timeout.
+std::optional<std::int64_t> raised_election_timeout(std::string_view text) {
+  auto given = whole_number(text);
+  return given > 0 ? std::max<std::int64_t>(*given, least_election_timeout.count()) : given;
+}
+
 std::vector<option_row> cluster_time_rows() {
   constexpr auto x = &options::cluster;
   return {
@@ -1303,9 +1309,10 @@ std::vector<option_row> cluster_time_rows() {
          "Silence after which a node is DOWN. Other nodes become responsible for its clients."},
       at(x, &cluster_options::down_after), 10, hour_ms),
     number({.keys = {"nacre.cluster.election-timeout-ms"},
-            .help = "Silence of the Raft leader after which the others elect a new one. Each waits "
-                    "up to twice as long. Raise it on slow or overloaded machines."},
-           at(x, &cluster_options::election_timeout), least_election_timeout.count(), 10'000),
+            .help = "Silence of the Raft leader after which the others elect a new one. Raise it "
+                    "on slow or overloaded machines. A value below the default counts as that."},
+           at(x, &cluster_options::election_timeout), least_election_timeout.count(), 10'000,
+           raised_election_timeout),
     number({.keys = {"nacre.cluster.unlisted-voters-after-ms"},
             .help = "Time that a node that is missing from the member list keeps its vote."},
            at(x, &cluster_options::unlisted_voters_after), 0, year_ms),

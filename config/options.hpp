@@ -208,7 +208,7 @@ struct limit_options {
 /// Minimum length of `cluster_options::identity_value`. Shorter ones can be guessed.
 constexpr std::size_t identity_chars_min = 16;
 
-constexpr milliseconds least_election_timeout{300};
+constexpr milliseconds least_election_timeout{1'000};
 
 /// Has no effect on a standalone node.
 struct cluster_options : grpc_tls_options {
@@ -249,10 +249,13 @@ struct cluster_options : grpc_tls_options {
   /// If there are very many removals, the oldest ones are forgotten earlier.
   milliseconds tombstone_term{600'000};
 
-  /// Extends a time that is meant to outlast an election with the least timeout. An election can
-  /// take two rounds, and a round twice the timeout.
+  /// How much longer than usual each step of an election may take on these machines.
+  milliseconds extra_election_time() const { return election_timeout - least_election_timeout; }
+
+  /// Extends a time that is meant to outlast an election with the least timeout: the wait for the
+  /// leader, and up to two rounds.
   milliseconds outlasting_election(milliseconds usual) const {
-    return usual + 4 * (election_timeout - least_election_timeout);
+    return usual + 4 * extra_election_time();
   }
 };
 

@@ -55,25 +55,29 @@ core::core(settings how, stored_member stored, steady_time now)
 void core::tick(steady_time now) {
   now_ = now;
   if (!leads()) {
-    if (now < election_due_)
-      return;
-    if (yields_ && now < election_due_ + 2 * how_.election_max) {
-      leader_ = nobody;
-      return;
+    if (!has_active_leader())
+      lose_leader();
+    auto due = yields_ ? election_due_ + 2 * how_.election_max : election_due_;
+    if (leader_ == nobody && now >= due) {
+      reset_election_timer();
+      if (may_campaign())
+        campaign(true, false);
     }
-    reset_election_timer();
-    if (may_campaign())
-      campaign(true, false);
-    else
-      leader_ = nobody; // learners lose their leader too
     return;
   }
   if (transfer_to_ != nobody && now >= transfer_until_)
     transfer_to_ = nobody;
-  if (now >= quorum_due_)
-    check_quorum();
+  check_quorum();
   if (leads() && now >= heartbeat_due_)
     send_heartbeats();
+}
+
+steady_time core::deadline() const {
+  if (!leads())
+    return leader_confirmed_ + how_.leader_timeout;
+  if (progress_.empty())
+    return steady_time::max();
+  return transfer_to_ == nobody ? heartbeat_due_ : std::min(heartbeat_due_, transfer_until_);
 }
 
 void core::step(message x) {
@@ -93,7 +97,7 @@ void core::send_when_persisted(member_id to, body x) {
 }
 
 std::optional<disk_round> core::take_round(bool for_commit) {
-  if (under_way_ || !(is_dirty() || (for_commit && commit_ > stored_commit_)))
+  if (under_way_ || !(is_dirty() || (for_commit && has_unstored_commit())))
     return std::nullopt;
   disk_round round;
   round.number = ++rounds_;

@@ -21,7 +21,13 @@ namespace nacre::raft {
 struct settings {
   member_id self = nobody;
   milliseconds heartbeat{100};
-  /// A member without a leader starts an election after a random time between these two.
+  /// The interval while all members answer and have all entries.
+  milliseconds idle_heartbeat{300};
+  /// After this silence, a follower gives up its leader, and a leader its majority.
+  milliseconds leader_timeout{1'000};
+  /// Voters that have lost their leader stand for election one after another, this far apart.
+  milliseconds turn{100};
+  /// Any other member without a leader starts an election after a random time between these two.
   milliseconds election_min{300};
   milliseconds election_max{600};
   /// Maximum size of the entries in one request.
@@ -99,7 +105,13 @@ public:
   core(settings how, stored_member stored, steady_time now);
 
   // --- events ---
+  /// Sets the time for the events that follow.
+  void set_time(steady_time now) { now_ = now; }
+  /// Sets the time, and does what is due.
   void tick(steady_time now);
+  /// The caller has evidence that the leader has ended, so this follower doesn't wait for the
+  /// timeout. Wrong evidence deposes no leader that a majority still follows.
+  void lose_leader();
   /// Handles a message of this group. The caller drops those of other groups.
   void step(message x);
   /// Continues what waited for the round with that number, which is now on the disk.
@@ -119,6 +131,8 @@ public:
   /// Sets whether this member leaves elections to others for a while, because one of them should
   /// lead.
   void yield(bool yields) { yields_ = yields; }
+  /// Sets whether all members wait long enough for `settings::idle_heartbeat`.
+  void allow_idle_heartbeat(bool is_allowed) { may_idle_ = is_allowed; }
   /// Stops leading, for example because the disk fails.
   void step_down();
   /// Confirms a read (§6.4). `take_reads` returns it later, unless this member stops leading.
@@ -141,6 +155,10 @@ public:
   std::vector<read_ready> take_reads();
   /// Whether a member needs a snapshot, which the caller provides with `offer_state`.
   bool wants_state() const { return wants_state_; }
+  /// Whether `take_round(true)` would write a newer commit index.
+  bool has_unstored_commit() const { return commit_ > stored_commit_; }
+  /// While this member has a leader, `tick` has nothing to do before this time.
+  steady_time deadline() const;
 
   // --- status ---
   member_id self() const { return how_.self; }
@@ -157,6 +175,10 @@ public:
   const raft::log& entries() const { return log_; }
   /// On the leader: the progress of each other member.
   const std::map<member_id, progress>& members() const { return progress_; }
+  /// On the leader: whether that member has answered recently.
+  bool answers(const progress& x) const { return now_ - x.heard < how_.leader_timeout; }
+  /// How long ago the leader last sent something. On the leader: when a majority last answered.
+  milliseconds silence() const { return now_ - leader_confirmed_; }
   /// On the leader: whether an entry of its own term is committed. Only then does it know the
   /// commit index of the group.
   bool knows_commit() const { return commit_ >= term_began_; }
@@ -238,10 +260,10 @@ private:
 
   steady_time election_due_ = never;
   bool yields_ = false;
-  /// When the leader last sent something.
-  steady_time last_from_leader_ = never;
+  /// When the `silence` began.
+  steady_time leader_confirmed_ = never;
   steady_time heartbeat_due_ = never;
-  steady_time quorum_due_ = never;
+  bool may_idle_ = true;
 
   // On a candidate.
   std::map<member_id, bool> votes_;

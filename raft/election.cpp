@@ -14,6 +14,18 @@ void core::reset_election_timer() {
     now_ + how_.election_min + milliseconds(static_cast<std::int64_t>(random() % (spread + 1)));
 }
 
+/// A fixed order avoids split votes. The first voter waits half a turn, because the others ignore
+/// it until they have lost the leader too.
+void core::lose_leader() {
+  if (leads() || leader_ == nobody)
+    return;
+  election_due_ = now_ + how_.turn / 2;
+  for (auto x : log_.members().voters)
+    if (x < how_.self && x != leader_)
+      election_due_ += how_.turn;
+  leader_ = nobody;
+}
+
 void core::become_follower(std::uint64_t term, member_id leader) {
   if (term > vote_.term)
     vote_ = {term, nobody};
@@ -77,24 +89,28 @@ void core::become_leader() {
   // from the leader has no other way to learn it.
   append(entry_kind::membership, {}, log_.members());
   follow_members();
-  quorum_due_ = now_ + how_.election_max;
+  leader_confirmed_ = now_;
   send_heartbeats();
 }
 
 void core::check_quorum() {
-  bool heard = is_quorum([&](member_id x) {
-    auto i = progress_.find(x);
-    return x == how_.self || (i != progress_.end() && i->second.active);
-  });
-  if (!heard)
-    return become_follower(vote_.term, nobody);
+  auto confirm = [this](steady_time since) {
+    auto has_answered = [&](member_id x) {
+      auto i = progress_.find(x);
+      return x == how_.self || (i != progress_.end() && i->second.heard >= since);
+    };
+    if (since > leader_confirmed_ && is_quorum(has_answered))
+      leader_confirmed_ = since;
+  };
+  confirm(now_); // the only voter needs no answers
   for (auto& x : progress_)
-    x.second.active = false;
-  quorum_due_ = now_ + how_.election_max;
+    confirm(x.second.heard);
+  if (silence() >= how_.leader_timeout)
+    become_follower(vote_.term, nobody);
 }
 
 bool core::has_active_leader() const {
-  return leads() || (leader_ != nobody && now_ - last_from_leader_ < how_.election_min);
+  return leads() || (leader_ != nobody && silence() < how_.leader_timeout);
 }
 
 bool core::observe_term(const message& x) {

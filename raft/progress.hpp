@@ -2,6 +2,7 @@
 
 #include <cstdint>
 
+#include "protocol/time.hpp"
 #include "protocol/wire/raft_message.hpp"
 
 namespace nacre::raft {
@@ -32,8 +33,8 @@ struct progress {
   std::uint32_t in_flight = 0;
   /// In `probe` and `state`: a request is unanswered. It is repeated after the next heartbeat.
   bool waits = false;
-  /// Whether the member has answered since the leader last checked its majority (§6.2).
-  bool active = false;
+  /// When the member last answered (§6.2).
+  steady_time heard = never;
   /// The latest heartbeat that the member answered.
   std::uint64_t round = 0;
   /// The commit index that was last sent to the member.

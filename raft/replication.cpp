@@ -14,8 +14,7 @@ void core::follow_leader(member_id from) {
   if (role_ != role::follower)
     become_follower(vote_.term, from);
   leader_ = from;
-  last_from_leader_ = now_;
-  reset_election_timer();
+  leader_confirmed_ = now_;
 }
 
 void core::on(const message& from, append_request& x) {
@@ -112,6 +111,7 @@ void core::install_state(const state_chunk& x, std::string bytes) {
 position core::append(entry_kind kind, std::string data, membership members) {
   position at{vote_.term, log_.last_index() + 1};
   log_.append({at, kind, std::move(data), std::move(members)});
+  heartbeat_due_ = std::min(heartbeat_due_, now_ + how_.heartbeat);
   return at;
 }
 
@@ -126,7 +126,7 @@ void core::follow_members() {
     auto [x, is_new] = progress_.try_emplace(id);
     if (is_new) {
       x->second.next = log_.last_index();
-      x->second.active = true;
+      x->second.heard = now_;
     }
   };
   std::for_each(members.voters.begin(), members.voters.end(), add);
@@ -149,9 +149,14 @@ void core::flush() {
   }
 }
 
+/// A heartbeat also repeats lost requests, and a member that has restarted waits for it.
 void core::send_heartbeats() {
+  auto is_current = [this](auto& x) {
+    return x.second.round == round_ && x.second.matched == log_.last_index();
+  };
+  bool is_idle = may_idle_ && pending_reads_.empty() && std::ranges::all_of(progress_, is_current);
+  heartbeat_due_ = now_ + (is_idle ? how_.idle_heartbeat : how_.heartbeat);
   ++round_;
-  heartbeat_due_ = now_ + how_.heartbeat;
   for (auto& [id, x] : progress_) {
     x.waits = false;
     send_append(id, x, false);
@@ -217,7 +222,7 @@ progress* core::record_answer(member_id from, std::uint64_t round) {
   auto x = progress_.find(from);
   if (!leads() || x == progress_.end())
     return nullptr;
-  x->second.active = true;
+  x->second.heard = now_;
   x->second.round = std::max(x->second.round, round);
   return &x->second;
 }

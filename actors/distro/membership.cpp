@@ -42,6 +42,13 @@ bool same_losses(const std::vector<member>& before, const std::vector<member>& n
                     });
 }
 
+/// Whether the same members run, and have a link to this node.
+bool same_links(const std::vector<member>& before, const std::vector<member>& now) {
+  return std::ranges::equal(before, now, [](const member& a, const member& b) {
+    return a.address == b.address && a.link_open == b.link_open && a.dead == b.dead;
+  });
+}
+
 void log_changes(const cluster_view& before, const cluster_view& now) {
   for (auto& x : now.members())
     if (auto was = before.find(x.address); was && was->state != x.state)
@@ -285,6 +292,9 @@ void membership_state::review() {
                 || before->own().is_lasting_minority != next->own().is_lasting_minority;
   notify_others({next->ring_number() != before->ring_number(), losses,
                  next->checkers().ring() != before->checkers().ring()});
+  if (auto store = context->store.raft.get();
+      store && !same_links(before->members(), next->members()))
+    self->send(store, cluster_changed{});
 }
 
 void membership_state::notify_others(const cluster_changed& what) {

@@ -18,6 +18,9 @@ public:
   /// The changes that were added since the last call. Without any, `changes` is null.
   write_configs take();
 
+  /// Whether the disk has all changes.
+  bool is_idle() const { return waiting_.empty() && unconfirmed_.empty(); }
+
   /// Whether there is so much to write that it should not wait for the next tick.
   bool is_large() const { return waiting_bytes_ >= large_bytes; }
 

@@ -32,6 +32,8 @@ public:
   /// @param memory has the contents that can't be on the disk yet
   std::optional<verify_contents> next(const config_state& state, const config_contents& memory,
                                       steady_time now);
+  /// When the next step of a slow pass is due.
+  steady_time due() const { return due_; }
   /// The step that has no result yet.
   const std::optional<verify_contents>& under_way() const { return under_way_; }
   /// @returns false if the result is that of an outdated step

@@ -16,9 +16,7 @@ constexpr milliseconds round_patience{3'000};
 
 } // namespace
 
-bool disk_progress::commit_is_due(steady_time now) const {
-  return now - round_started >= commit_interval;
-}
+steady_time disk_progress::commit_due() const { return round_started + commit_interval; }
 
 bool disk_progress::hangs(steady_time now) const {
   return round && failure.empty() && now - round_started >= round_patience;

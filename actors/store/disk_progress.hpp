@@ -37,8 +37,8 @@ struct disk_progress {
   steady_time failed_at = never;
   bool retry_is_scheduled = false;
 
-  /// Whether so much time has passed since the last round that the commit index is worth a round.
-  bool commit_is_due(steady_time now) const;
+  /// From this time on, the commit index is worth a round of its own.
+  steady_time commit_due() const;
   /// Whether the current round takes so long that the disk counts as failed.
   bool hangs(steady_time now) const;
 

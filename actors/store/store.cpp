@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "actors/cluster/client_loads.hpp"
 #include "actors/cluster/cluster_context.hpp"
 #include "actors/runtime/batch_threads.hpp"
 #include "actors/store/config_effects.hpp"
@@ -16,10 +15,6 @@ namespace nacre {
 using namespace std::chrono_literals;
 
 namespace {
-
-/// Heartbeats and elections of a cluster depend on the first.
-constexpr milliseconds tick_interval{50};
-constexpr milliseconds lone_tick_interval{250};
 
 /// A starting node without a leader publishes its own committed state after this time. Clients can
 /// use an old list, but not an empty one.
@@ -41,7 +36,7 @@ void store_state::start(node_context_ptr ctx) {
   random.seed(session);
   writes = pending_writes(session);
   reads = pending_reads(random());
-  began = without_leader_since = leader_heard = context->clock.steady();
+  began = ticked = without_leader_since = leader_heard = context->clock.steady();
   facts.has_joined = standing().is_ready; // a restarted actor must not make the node unready
   reset_configs();
   if (context->cluster) {
@@ -68,10 +63,6 @@ void store_state::end_when_written() {
     send_to_disk();
   if (!core || !disk.round || !disk.failure.empty())
     self->quit(caf::exit_reason::user_shutdown);
-}
-
-void store_state::schedule_tick() {
-  self->delayed_send(self, context->cluster ? tick_interval : lone_tick_interval, caf::tick_atom_v);
 }
 
 void store_state::on(const store_loaded& msg) {
@@ -104,8 +95,9 @@ void store_state::on(const store_loaded& msg) {
   raft::settings how;
   how.self = identity.self;
   how.seed = random();
-  // The heartbeat stays, as it must satisfy members with the least timeout too.
-  how.election_min = context->options.cluster.election_timeout;
+  // The heartbeats stay, as they must satisfy members with the least timeout too.
+  how.leader_timeout = context->options.cluster.election_timeout;
+  how.election_min += context->options.cluster.extra_election_time(); // votes wait for slow disks
   how.election_max = 2 * how.election_min;
   how.chunk_bytes = context->store.sizes.snapshot_chunk_bytes;
   core.emplace(how, std::move(found.member), context->clock.steady());
@@ -128,7 +120,11 @@ void store_state::work_later() {
 
 void store_state::on(const work_on_store&) {
   works_soon = false;
-  work();
+  // A follower at rest ticks with its leader's heartbeats, so it needs no wakeups of its own.
+  if (context->clock.steady() - ticked >= tick_interval())
+    tick();
+  else
+    work();
 }
 
 void store_state::work() {
@@ -153,6 +149,7 @@ void store_state::work() {
   context->store.pending_writes = static_cast<std::int64_t>(writes.size());
   if (published.term != core->term() || published.leads_here != core->leads())
     publish_view();
+  schedule_tick();
 }
 
 void store_state::apply_committed() {
@@ -273,7 +270,7 @@ void store_state::send_to_disk() {
   if (disk.round)
     return;
   auto now = context->clock.steady();
-  auto round = core->take_round(leaving.is_ending || disk.commit_is_due(now));
+  auto round = core->take_round(leaving.is_ending || now >= disk.commit_due());
   if (!round)
     return;
   if (round->state) {
@@ -399,49 +396,6 @@ void store_state::on(const state_part_written& msg) {
 void store_state::offer_state() {
   if (core->wants_state() && state_at == core->applied())
     core->offer_state(state_at, std::make_shared<const std::string>(state.save()));
-}
-
-// --- time ---
-
-milliseconds store_state::outlasting_election(milliseconds usual) const {
-  return context->options.cluster.outlasting_election(usual);
-}
-
-void store_state::on(const caf::tick_atom&) {
-  schedule_tick();
-  end_when_written();
-  auto now = context->clock.steady();
-  expire(now);
-  if (leader() != raft::nobody)
-    without_leader_since = now;
-  if (members) {
-    show_if_without_leader(now);
-    list_members();
-    join_other_group();
-    begin_a_group();
-    tend_group();
-    try_to_leave(now);
-    say_hello();
-    log_leader(now);
-    store_level();
-  }
-  note_participation(now);
-  publish_view();
-  if (!core)
-    return;
-  if (disk.hangs(now))
-    disk_fails("a write has been running for more than 3 s");
-  core->yield(context->is_draining() && !nodes_for_clients(*context).empty());
-  if (hindrance().empty())
-    core->tick(now);
-  write_config_changes();
-  trim_config_history(now);
-  repair_contents(now);
-  ask_for_history(now);
-  resend_writes();
-  for (auto& [id, x] : reads.all())
-    ask_leader(id, x);
-  work();
 }
 
 store_actor::behavior_type store(store_actor::stateful_pointer<store_state> self,

@@ -12,6 +12,7 @@
 
 #include "actors/node_context.hpp"
 #include "actors/runtime/actor_base.hpp"
+#include "actors/runtime/alarm.hpp"
 #include "actors/store/config_writes.hpp"
 #include "actors/store/content_check.hpp"
 #include "actors/store/disk_progress.hpp"
@@ -44,6 +45,7 @@ struct store_state : actor_state {
   void on(remove_member& msg);
   void on(const describe_store& msg);
   void on(store_heard& msg);
+  void on(const cluster_changed& msg);
   void on(const store_loaded& msg);
   void on(const round_written& msg);
   void on(const state_part_written& msg);
@@ -55,7 +57,7 @@ struct store_state : actor_state {
   void on(config_rows_read& msg);
   void on(const history_written& msg);
   void on(const work_on_store& msg);
-  void on(const caf::tick_atom& msg);
+  void on(const timer_fired& msg);
 
   std::string summary() const;
   void details(json_writer& out) const;
@@ -93,7 +95,17 @@ private:
   void end_when_written();
   void disk_works();
   void disk_fails(const std::string& why);
+
+  // --- store_time.cpp: what happens when time passes ---
+  void tick();
+  milliseconds tick_interval() const;
+  /// Sets the alarm: soon while anything is in progress, and otherwise for the next deadline.
   void schedule_tick();
+  bool is_at_rest() const;
+  /// Gives the core the current time. @returns false if it has to stand still
+  bool advance_core(steady_time now);
+  /// Whether the leader's node has stopped, or has closed its links.
+  bool has_leader_ended() const;
   milliseconds outlasting_election(milliseconds usual) const;
 
   // --- store_requests.cpp: requests that wait for the group ---
@@ -224,6 +236,8 @@ private:
   std::mt19937_64 random;
   steady_time began{};
   bool works_soon = false;
+  alarm timer;
+  steady_time ticked = never;
 
   pending_writes writes;
   pending_reads reads;
@@ -312,6 +326,7 @@ private:
   std::optional<found_store> founding;
   /// The group that this node left, until its log is deleted from the disk.
   std::uint64_t left_group = 0;
+  /// A silent leader counts as lost from when it was last heard.
   steady_time without_leader_since{};
   /// When this node recently lost the leadership without handing it over, while all nodes ran.
   std::deque<steady_time> lost_leaderships;

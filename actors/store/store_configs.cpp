@@ -122,6 +122,7 @@ void store_state::on(const contents_verified& msg) {
     }
   }
   repair_contents(context->clock.steady());
+  schedule_tick();
 }
 
 void store_state::log_missing_contents(bool is_settled) {

@@ -12,7 +12,8 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr milliseconds hello_interval{500};
+/// Slightly less than three idle heartbeats of Raft, so that a hello leaves with one of them.
+constexpr milliseconds hello_interval{800};
 /// While there is no leader, and on a node that is about to stop.
 constexpr milliseconds early_hello_interval{200};
 
@@ -120,6 +121,10 @@ void store_state::on_peer(const store_heard& from, const store_hello_with_report
   members->hear(from.address, group, from.what.from, x, context->clock.steady(), contents);
   if (is_new)
     greet(from.address); // it may not know this node either
+  bool has_resigned = from.what.from == leader() && x.leader != leader();
+  if (has_resigned && advance_core(context->clock.steady()))
+    core->lose_leader();
+  work_later();
   if (!core || group == identity.group || group == 0)
     return;
   if (is_blank() && leader() == raft::nobody && x.leader != raft::nobody)
@@ -235,6 +240,7 @@ void store_state::on_peer(const store_heard& from, store_raft& x) {
     return;
   // A part of a snapshot names the leader too, but not its commit index.
   bool has_commit = std::holds_alternative<raft::append_request>(x.body);
+  advance_core(context->clock.steady());
   core->step({from.what.from, x.to, x.term, std::move(x.body)});
   if (has_commit && x.term == core->term())
     note_group_commit();

@@ -29,6 +29,9 @@ constexpr milliseconds beginning_patience{30'000};
 /// Each follower lags for a moment, and for longer under load or during an election.
 constexpr milliseconds lag_patience{3'000};
 
+/// How old a change may be when a node without a leader first hears of it.
+constexpr milliseconds hearsay_age{1'000};
+
 /// On a full disk, some writes succeed between those that fail.
 constexpr milliseconds disk_probation{5'000};
 
@@ -163,7 +166,9 @@ void store_state::note_lag(steady_time now) {
   if (newest.index <= own)
     lag = {};
   else if (own >= lag.wanted.index)
-    lag = {std::move(newest), now, lag.is_behind && is_late};
+    lag = {std::move(newest),
+           leader() != raft::nobody ? now : std::max(without_leader_since, now - hearsay_age),
+           lag.is_behind && is_late};
   else if (is_late || !caught_up || !hindrance().empty())
     lag.is_behind = true;
 }
@@ -314,7 +319,7 @@ void store_state::write_members(json_writer& out) const {
     if (auto x = core->members().find(id); x != core->members().end())
       out.field("matchedIndex", x->second.matched)
         .field("lag", core->entries().last_index() - x->second.matched)
-        .field("answers", x->second.active)
+        .field("answers", core->answers(x->second))
         .field("getsState", x->second.how == raft::progress::state::state);
     out.end_object();
   };

@@ -189,11 +189,10 @@ raft::member_id store_state::best_successor() const {
     return std::any_of(in_service.begin(), in_service.end(),
                        [&](auto& x) { return x.address == address; });
   };
-  // Right after a check of the quorum, no member is active. Without a successor, a stopping leader
-  // would leave the others to an election.
+  // Without a successor, a stopping leader would leave the others to an election.
   std::tuple<bool, bool, std::uint64_t> best_rank;
   for (auto& [id, x] : core->members()) {
-    std::tuple rank(serves(members->address_of(id)), x.active, x.matched);
+    std::tuple rank(serves(members->address_of(id)), core->answers(x), x.matched);
     if (core->entries().members().has_voter(id) && rank >= best_rank
         && members->stays(id, context->clock.steady())) {
       best = id;
@@ -208,6 +207,7 @@ void store_state::on(transfer_leadership& msg) {
     return;
   if (transfer)
     return complete(msg.answer, {ec::unavailable, "the leadership is already being transferred"});
+  advance_core(context->clock.steady());
   auto to = msg.to.empty() ? best_successor() : find_member(msg.to);
   auto view = context->cluster ? context->cluster->now() : nullptr;
   auto known = view ? view->find(members->address_of(to)) : nullptr;
@@ -238,6 +238,7 @@ void store_state::on(prepare_to_leave& msg) {
   leaving.began = leaving.group_changed = now;
   if (!leaving.is_announced || !core)
     try_to_leave(now);
+  schedule_tick();
 }
 
 bool store_state::is_needed(steady_time now) {

@@ -73,7 +73,7 @@ void simulated_cluster::start(std::size_t i, const std::vector<std::size_t>& lis
   clocks.precise_wall = [wall = clocks.wall] { return wall().time_since_epoch(); };
   auto own_options = node_options;
   if (mixes_election_timeouts)
-    own_options.cluster.election_timeout = std::array{300ms, 700ms, 2'000ms}[rng() % 3];
+    own_options.cluster.election_timeout = std::array{1'000ms, 1'400ms, 2'700ms}[rng() % 3];
   x.context = std::make_shared<node_context>(own_options, 2, std::move(clocks));
   if (x.time)
     x.context->clock.common.restore(*x.time, steady_of(i));

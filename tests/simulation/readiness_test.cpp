@@ -277,7 +277,7 @@ const state_row all_states[] = {
      x.fill_disk(0);
      x.publish(1, "2");
      x.run(1s);
-     x.crash(2);
+     x.crash(x.nodes[1].context->store.view.get()->leads_here ? 1 : 2);
      x.run(10s);
    },
    "configs moves feed empty-list nxdomain"},

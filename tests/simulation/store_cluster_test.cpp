@@ -628,6 +628,83 @@ TEST_CASE("store of a cluster: responses to reads of an earlier process run are 
   CHECK_FALSE(read.done());
 }
 
+TEST_CASE("store of a cluster: a write waits briefly if the leader is known to have ended") {
+  under_seeds(
+    [](std::uint64_t seed) {
+      for (bool has_crashed : {true, false}) {
+        store_cluster cluster(seed);
+        cluster.node_options.cluster.election_timeout = seed % 2 == 0 ? 10s : 1s;
+        cluster.net->now.delay_max_ms = 0; // real links keep the order of hellos and heartbeats
+        cluster.start_all();
+        auto first = *cluster.leader();
+        if (has_crashed)
+          cluster.crash(first);
+        else
+          cluster.nodes[first].disk->fails = "no space left";
+        auto write = cluster.put((first + 1) % 3, "10.0.0.1");
+        REQUIRE(cluster.run_until([&] { return write.done(); }, 900ms));
+        CHECK(write.code() == ec::none);
+      }
+    },
+    20);
+}
+
+TEST_CASE("store of a cluster: a write succeeds after the leader has fallen silent") {
+  under_seeds(
+    [](std::uint64_t seed) {
+      store_cluster cluster(seed);
+      cluster.start_all();
+      auto first = *cluster.leader();
+      cluster.isolate(first);
+      CHECK(cluster.takes_writes((first + 1) % 3));
+    },
+    20);
+}
+
+TEST_CASE("store of a cluster: short pauses and one broken link cause no election") {
+  store_cluster cluster(1);
+  cluster.start_all();
+  auto first = *cluster.leader();
+  auto term = cluster.view_of(first).term;
+  SUBCASE("pauses") {
+    for (int i = 0; i < 12; ++i) {
+      cluster.stall(first);
+      cluster.run(400ms);
+      cluster.resume(first);
+      cluster.run(1'650ms);
+    }
+  }
+  SUBCASE("a link") {
+    cluster.cut(first, (first + 1) % 3);
+    cluster.run(60s);
+  }
+  CHECK(cluster.leader() == first);
+  CHECK(cluster.view_of(first).term == term);
+}
+
+TEST_CASE("store of a cluster: an isolated node doubts its data 3 s after its last contact") {
+  for (bool leads : {true, false}) {
+    store_cluster cluster(1);
+    cluster.start_all();
+    auto node = (*cluster.leader() + (leads ? 0 : 1)) % 3;
+    cluster.isolate(node);
+    cluster.run(2'500ms);
+    CHECK_FALSE(may_be_outdated(cluster.context(node)));
+    cluster.run(600ms);
+    CHECK(may_be_outdated(cluster.context(node)));
+  }
+}
+
+TEST_CASE("store of a cluster: a follower without its leader serves old data for only 3 s") {
+  store_cluster cluster(1);
+  cluster.start_all();
+  auto first = *cluster.leader();
+  auto follower = (first + 1) % 3;
+  cluster.cut(first, follower);
+  REQUIRE(cluster.takes_writes(first));
+  CHECK(cluster.run_until([&] { return !cluster.serves_configs(follower); }, 3'200ms));
+}
+
 TEST_CASE("store of a cluster: with the longest election timeout, a group forms and fails over") {
   under_seeds(
     [](std::uint64_t seed) {
@@ -637,10 +714,10 @@ TEST_CASE("store of a cluster: with the longest election timeout, a group forms 
       cluster.start_all();
       CHECK(cluster.takes_writes(0));
       auto first = *cluster.leader();
-      cluster.crash(first);
+      cluster.isolate(first);
       cluster.run(9s);
-      CHECK(!cluster.leader());
-      REQUIRE(cluster.run_until([&] { return cluster.leader().has_value(); }, 60s));
+      CHECK(cluster.view_of((first + 1) % 3).leader == cluster.nodes[first].address);
+      cluster.run(2s);
       CHECK(cluster.takes_writes((first + 1) % 3));
       CHECK(log.count("store-group-created") == 1);
       CHECK(log.count("store-no-leader") == 0);

@@ -16,6 +16,15 @@ TEST_SUITE_BEGIN("load options");
 using namespace nacre;
 using namespace nacre::test;
 
+TEST_CASE_FIXTURE(in_folder, "an election timeout below the default is raised to it") {
+  auto timeout_ms = [this](const std::string& value) {
+    return load_text("nacre.cluster.election-timeout-ms=" + value).values.cluster.election_timeout;
+  };
+  CHECK(timeout_ms("300") == milliseconds(1'000));
+  CHECK(timeout_ms("2000") == milliseconds(2'000));
+  CHECK_THROWS(timeout_ms("0"));
+}
+
 TEST_CASE_FIXTURE(in_folder,
                   "the environment overrides the file, and the command line overrides both") {
   auto text = "server.port=1001";

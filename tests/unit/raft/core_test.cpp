@@ -225,6 +225,80 @@ TEST_CASE("a member that was isolated returns without an election (§9.6)") {
   CHECK(g[1].term() == term);
 }
 
+TEST_CASE("a silent leader keeps its term until the timeout, and then the first voter leads") {
+  group g(3);
+  g.elect(2);
+  auto term = g[2].term();
+  g.cut = {2};
+  g.pass(900ms);
+  CHECK(g[1].leader() == 2);
+  CHECK(g[2].leads());
+  g.pass(200ms);
+  CHECK(g.leaders() == std::set<member_id>{1});
+  CHECK(g[1].term() == term + 1);
+}
+
+TEST_CASE("voters that know that their leader has ended stand at once, in a fixed order") {
+  group g(5);
+  g.elect(1);
+  auto term = g[1].term();
+  member_id winner = 2;
+  g.cut = {1};
+  SUBCASE("the first one") {}
+  SUBCASE("the second one, if the first one is down too") {
+    g.cut = {1, 2};
+    winner = 3;
+  }
+  SUBCASE("the second one, if the first one lacks an entry") {
+    g.cut = {2};
+    g[1].propose("a");
+    g.settle();
+    g.cut = {1};
+    winner = 3;
+  }
+  for (member_id x = 2; x <= 5; ++x)
+    g[x].lose_leader();
+  g.pass(160ms);
+  CHECK(g[winner].leads());
+  CHECK(g[winner].term() == term + 1);
+}
+
+TEST_CASE("a voter that wrongly takes its leader for dead deposes nobody") {
+  group g(3);
+  g.elect(3);
+  auto term = g[3].term();
+  for (int i = 0; i < 100; ++i) {
+    g[1].lose_leader();
+    g.pass(70ms);
+  }
+  g.pass(300ms);
+  CHECK(g[1].leader() == 3);
+  CHECK(g[3].term() == term);
+}
+
+TEST_CASE("heartbeats are rare only while all members answer and have all entries") {
+  group g(3);
+  g.elect(1);
+  g.pass(1'000ms);
+  auto longest_pause = [&] {
+    milliseconds longest{0};
+    for (int i = 0; i < 50; ++i) {
+      g.pass(10ms);
+      longest = std::max(longest, g[1].deadline() - g.now);
+    }
+    return longest;
+  };
+  CHECK(longest_pause() == settings().idle_heartbeat);
+  SUBCASE("a member is silent") { g.cut = {3}; }
+  SUBCASE("a member can't store an entry") {
+    g.held = {3};
+    g[1].propose("a");
+  }
+  SUBCASE("a member has a shorter timeout") { g[1].allow_idle_heartbeat(false); }
+  g.pass(600ms);
+  CHECK(longest_pause() == settings().heartbeat);
+}
+
 TEST_CASE("a member that yields leads only if no other member can") {
   for (member_id first = 1; first <= 3; ++first) {
     group g(3);

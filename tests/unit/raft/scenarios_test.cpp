@@ -80,7 +80,7 @@ public:
     else if (verb == "propose")
       CHECK(members_.at(who).core->propose(data));
     else if (verb == "heartbeat")
-      pass(who, settings().heartbeat);
+      pass(who, settings().idle_heartbeat);
     else if (verb == "timeout")
       time_out(who);
     else
@@ -117,8 +117,8 @@ private:
   /// No member has received a heartbeat for a while, and `who` is the first to start an election.
   void time_out(member_id who) {
     for (auto& x : members_)
-      if (isolated_.count(x.first) == 0)
-        pass(x.first, settings().election_min);
+      if (x.first == who || isolated_.count(x.first) == 0)
+        x.second.core->lose_leader();
     pass(who, settings().election_max);
   }
 
