@@ -27,7 +27,6 @@ grpc_port::~grpc_port() { stop(0ms); }
 void grpc_port::start() {
   listener_->start();
   threads_.on_each([this](std::size_t i) {
-    workers_[i]->start();
     if (i == 0)
       tls_.start();
   });

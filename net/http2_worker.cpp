@@ -40,7 +40,11 @@ steady_time http2_worker::now() {
   return steady_time(duration_cast<milliseconds>(steady_clock::now().time_since_epoch()));
 }
 
-void http2_worker::start() { watch(); }
+void http2_worker::add(const http2_connection_ptr& x) {
+  connections_.push_back(x);
+  if (connections_.size() == 1 && !stopped_)
+    watch();
+}
 
 void http2_worker::watch() {
   timer_.expires_after(tick_);
@@ -48,7 +52,8 @@ void http2_worker::watch() {
     if (cancelled || stopped_)
       return;
     on_tick();
-    watch();
+    if (!connections_.empty())
+      watch();
   });
 }
 

@@ -37,10 +37,8 @@ public:
 
   static steady_time now();
 
-  /// Starts the timer that checks the connections.
-  void start();
-
-  void add(const http2_connection_ptr& x) { connections_.push_back(x); }
+  /// A timer checks the connections as long as there are any.
+  void add(const http2_connection_ptr& x);
 
   /// Lets a connection write its data at the end of this round.
   void mark(http2_connection_ptr x);

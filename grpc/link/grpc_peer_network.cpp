@@ -33,7 +33,6 @@ struct grpc_peer_network::links {
     for (std::size_t i = 0; i < io.size(); ++i)
       workers.push_back(std::make_unique<http2_worker>(io.at(i), common));
     io.on_each([this](std::size_t i) {
-      workers[i]->start();
       if (i == 0)
         tls.start();
     });

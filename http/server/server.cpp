@@ -78,7 +78,6 @@ http_server::~http_server() {
 void http_server::start() {
   listener_->start();
   threads_.on_each([this](std::size_t i) {
-    watch_deadlines(*workers_[i]);
     if (i == 0)
       tls_.start();
   });
@@ -96,7 +95,8 @@ void http_server::watch_deadlines(worker& x) {
         session->check_deadline(now);
       return !session;
     });
-    watch_deadlines(x);
+    if (!x.sessions.empty())
+      watch_deadlines(x);
   });
 }
 
@@ -135,6 +135,8 @@ void http_server::add_session(std::size_t thread, stream_socket socket, connecti
       return session->turn_away(refusal_of(why));
     }
     owner.sessions.push_back(session);
+    if (owner.sessions.size() == 1 && !stopping_)
+      watch_deadlines(owner);
     session->run();
   });
 }
