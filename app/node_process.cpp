@@ -136,15 +136,6 @@ bool is_full(const std::filesystem::path& folder) {
   return !unknown && space.capacity > 0 && space.available < needed_bytes;
 }
 
-void update_memory_use(memory_budget& memory) {
-  bool was_spent = memory.spent();
-  memory.observe(resident_memory());
-  if (!was_spent && memory.spent())
-    logs::node.error(
-      "memory-limit-reached {} of {} bytes: rejecting new data, still serving existing data",
-      memory.used().load(), memory.max());
-}
-
 } // namespace
 
 node_process::actor_config::actor_config(std::size_t threads) {
@@ -170,6 +161,7 @@ node_process::node_process(const options& opts, bool mode_is_set,
     http_(io_, context_->options.http, router(environment_, add_test_calls)),
     udp_(std::make_shared<udp_socket>(io_.front(), context_)) {
   context_->is_starting = true;
+  context_->memory.all.measure = resident_memory;
   context_->work.read_delay = [this] { return io_.longest_read_delay(); };
   context_->work.was_paused = [this] { return pauses_.was_paused(); };
   context_->run_id = random_id();
@@ -304,6 +296,22 @@ void node_process::report_readiness() {
                   problem.empty() ? "ready" : "ready, but replicated writes fail: " + problem);
 }
 
+void node_process::update_memory_use() {
+  auto& memory = context_->memory.all;
+  memory.update(context_->clock.steady());
+  if (!std::exchange(was_memory_spent_, memory.spent()) && was_memory_spent_)
+    logs::node.error(
+      "memory-limit-reached {} of {} bytes: rejecting new data, still serving existing data",
+      memory.used().load(), memory.max());
+}
+
+/// The steps of a start and the xDS port follow the state of the node. The other jobs are rare.
+milliseconds node_process::serving_pause() const {
+  bool has_work = why_out_of_service(*context_) != obstacle::none || first_start_->is_working()
+                  || awaits_first_admin(*context_) || context_->options.xds.enabled;
+  return std::min<milliseconds>(has_work ? 100ms : 1s, manager_.sleep_max());
+}
+
 void node_process::tend_disk() {
   auto now = std::chrono::steady_clock::now();
   if (now - disk_tended_ < disk_interval)
@@ -337,11 +345,11 @@ void node_process::serve() {
   caf::scoped_actor self(system_);
   auto root_end = end_of_root(context_->work.root.get());
   for (;;) {
-    if (auto signal = signals_.next(100ms)) {
+    if (auto signal = signals_.next(serving_pause())) {
       logs::node.info("node-stopping on signal {}", signal);
       return;
     }
-    update_memory_use(context_->memory.all);
+    update_memory_use();
     charts_.update();
     first_start_->update();
     update_first_admin();

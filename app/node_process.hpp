@@ -60,6 +60,8 @@ private:
   bool wait_for_data();
   void update_first_admin();
   void report_readiness();
+  void update_memory_use();
+  milliseconds serving_pause() const;
   void tend_disk();
   void save_for_restart();
   void start_actors();
@@ -96,6 +98,7 @@ private:
   bool has_actors_ = false;
   std::optional<sdk_server> sdk_;
   std::optional<discovery_ports> discovery_;
+  bool was_memory_spent_ = false;
 };
 
 } // namespace nacre

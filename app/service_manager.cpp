@@ -59,6 +59,12 @@ bool service_manager::expects_heartbeat() const {
   return heartbeat_interval_ > 0us && clock::now() - last_heartbeat_ >= heartbeat_interval_;
 }
 
+std::chrono::milliseconds service_manager::sleep_max() const {
+  return heartbeat_interval_ > 0us
+           ? std::chrono::ceil<std::chrono::milliseconds>(heartbeat_interval_ / 4)
+           : std::chrono::milliseconds::max();
+}
+
 void service_manager::send_heartbeat() {
   if (send("WATCHDOG=1"))
     last_heartbeat_ = clock::now();

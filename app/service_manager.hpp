@@ -21,6 +21,8 @@ public:
   /// Whether a heartbeat is due. The manager restarts a process that sends none.
   bool expects_heartbeat() const;
   void send_heartbeat();
+  /// How long the caller may sleep without delaying a heartbeat too much.
+  std::chrono::milliseconds sleep_max() const;
 
 private:
   using clock = std::chrono::steady_clock;

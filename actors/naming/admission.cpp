@@ -44,6 +44,7 @@ outcome admit_instances(node_context& context, const publication* before,
            > static_cast<std::int64_t>(max))
     return limit_reached(context, refused, "instance limit reached (" + std::to_string(max) + ')');
   auto& memory = context.memory.all;
+  memory.update(context.clock.steady());
   if (!memory.spent())
     return {};
   bool needs_more =

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -10,8 +11,8 @@
 namespace nacre {
 
 /// Limits the memory of the process. Other limits count items, which together could need too much
-/// memory. The process regularly reports its resident memory here, and requests that add data ask
-/// first. Heartbeats and data from other nodes are never refused. Thread-safe.
+/// memory. Requests that add data ask first, and measure the resident memory unless that has just
+/// been done. Heartbeats and data from other nodes are never refused. Thread-safe.
 class memory_budget {
 public:
   /// @param max bytes
@@ -20,8 +21,18 @@ public:
   /// @param bytes currently resident
   void observe(std::size_t bytes) { used_ = static_cast<std::int64_t>(bytes); }
 
+  /// Returns the resident bytes. Set it before other threads use the budget.
+  std::size_t (*measure)() = nullptr;
+
+  void update(steady_time now) {
+    constexpr milliseconds interval{100};
+    if (measure && now - measured_.load() >= interval && now - measured_.exchange(now) >= interval)
+      observe(measure());
+  }
+
   /// Whether new data may be added. Counts and logs refusals.
   bool admits(steady_time now) {
+    update(now);
     if (!spent())
       return true;
     refusals_.add(now, "memory limit reached (" + std::to_string(max_) + " bytes)");
@@ -37,6 +48,7 @@ public:
 private:
   const std::int64_t max_;
   gauge used_;
+  std::atomic<steady_time> measured_{never};
   refusal_counter refusals_;
 };
 

@@ -199,6 +199,16 @@ TEST_CASE("at the limit of services, a registration gets a clear error and has n
   CHECK(node.beat("c", "10.0.0.1") == false);
 }
 
+TEST_CASE("a registration measures the memory, because an idle node rarely does") {
+  options opts;
+  opts.limits.memory_bytes_max = 1'000;
+  node_fixture node(1, opts);
+  node.context->memory.all.measure = [] { return std::size_t{1'000}; };
+  auto refused = node.register_instance("s", "10.0.0.1");
+  node.settle();
+  CHECK(refused.code() == ec::limit_reached);
+}
+
 TEST_CASE("at the memory limit, new data is refused, and existing data is still served") {
   options opts;
   opts.limits.memory_bytes_max = 1'000;
