@@ -26,13 +26,13 @@ using membership_actor = caf::typed_actor<
   // INTERNAL
   caf::reacts_to<respawn_peer>,
   // INTERNAL: update the status of members that have been silent.
-  caf::reacts_to<caf::tick_atom>>::extend_with<status_actor>;
+  caf::reacts_to<timer_fired>>::extend_with<status_actor>;
 
 /// One per other member: keeps the link to it, receives what it sends, and supervises the three
 /// actors below.
 using distro_peer_actor = caf::typed_actor<
   caf::reacts_to<link_opened>,
-  caf::reacts_to<link_accepted>,
+  caf::reacts_to<accepted_link_changed>,
   caf::reacts_to<link_closed>,
   caf::reacts_to<peer_frame>,
   caf::reacts_to<ask_peer>,
@@ -40,7 +40,7 @@ using distro_peer_actor = caf::typed_actor<
   caf::reacts_to<dial_again>,
   caf::reacts_to<respawn_child>,
   // INTERNAL: send a heartbeat.
-  caf::reacts_to<caf::tick_atom>>::extend_with<status_actor>;
+  caf::reacts_to<timer_fired>>::extend_with<status_actor>;
 
 /// One per other member: sends it what changes here.
 using distro_sync_actor = caf::typed_actor<
@@ -74,8 +74,10 @@ using distro_load_actor = caf::typed_actor<
 
 /// One per node: forwards the heartbeats of clients to other nodes.
 using beat_relay_actor = caf::typed_actor<
-  // INTERNAL: forward the heartbeats that have gathered.
-  caf::reacts_to<caf::tick_atom>>::extend_with<status_actor>;
+  caf::reacts_to<beats_waiting>,
+  caf::reacts_to<cluster_changed>,
+  // INTERNAL: forward the heartbeats that have gathered, or start a round.
+  caf::reacts_to<timer_fired>>::extend_with<status_actor>;
 
 // clang-format on
 

@@ -77,7 +77,7 @@ using client_shard_actor = caf::typed_actor<
   caf::reacts_to<reassign_more>,
   caf::reacts_to<announce_changes>,
   // INTERNAL: mark and remove instances whose heartbeats have stopped.
-  caf::reacts_to<caf::tick_atom>>::extend_with<status_actor>;
+  caf::reacts_to<timer_fired>>::extend_with<status_actor>;
 
 /// One per gRPC connection: what the client publishes and subscribes to, whether it is alive, and
 /// the pushes it has not acknowledged. Stops with the connection; restarted if it fails earlier.
@@ -143,14 +143,16 @@ using udp_push_actor = caf::typed_actor<
 
 /// One per node: publishes approved drafts of configurations at their time.
 using draft_scheduler_actor = caf::typed_actor<
+  caf::reacts_to<schedule_changed>,
   // INTERNAL
-  caf::reacts_to<caf::tick_atom>>::extend_with<status_actor>;
+  caf::reacts_to<timer_fired>>::extend_with<status_actor>;
 
 /// One per node: lists overrides, and removes those that have ended.
 using override_keeper_actor = caf::typed_actor<
   caf::reacts_to<describe_overrides>,
-  // INTERNAL
-  caf::reacts_to<end_overrides>,
+  caf::reacts_to<schedule_changed>,
+  // INTERNAL: remove overrides whose end has come.
+  caf::reacts_to<timer_fired>,
   // INTERNAL: remove overrides whose instances were removed long ago.
   caf::reacts_to<caf::tick_atom>>::extend_with<status_actor>;
 
@@ -264,6 +266,7 @@ using store_writer_actor = caf::typed_actor<
 
 /// The messages that every bridge actor handles.
 using bridge_actor = caf::typed_actor<
+  caf::reacts_to<bridge_links_changed>,
   caf::reacts_to<describe_bridge>,
   caf::reacts_to<compare_now>,
   caf::reacts_to<accept_removals>,
@@ -276,7 +279,7 @@ using bridge_actor = caf::typed_actor<
   caf::reacts_to<change_finished>,
   caf::reacts_to<copies_probed>,
   // INTERNAL: look for changes in nacre, and send what is due.
-  caf::reacts_to<caf::tick_atom>>::extend_with<status_actor>;
+  caf::reacts_to<timer_fired>>::extend_with<status_actor>;
 
 /// One per node: copies instances to Nacos clusters and back.
 using service_bridge_actor = caf::typed_actor<
@@ -329,9 +332,10 @@ using inspector_actor = caf::typed_actor<
 
 /// The root: starts, supervises and stops all other actors.
 using node_actor = caf::typed_actor<
+  caf::reacts_to<cluster_changed>,
   // INTERNAL
   caf::reacts_to<respawn_child>,
-  caf::reacts_to<caf::tick_atom>>::extend_with<status_actor>;
+  caf::reacts_to<timer_fired>>::extend_with<status_actor>;
 
 // clang-format on
 

@@ -51,6 +51,12 @@ struct node_context {
   /// The first start of the root actor. Restarts of that actor don't change it.
   std::atomic<steady_time> started{never};
 
+  /// The next multiple of `interval` since the start. Regular timers use it, so that they wake
+  /// their threads together.
+  steady_time next_tick(steady_time after, milliseconds interval) const {
+    return after + interval - (after - started.load()) % interval;
+  }
+
   /// The process has not opened all its ports and files yet.
   std::atomic<bool> is_starting{false};
 

@@ -9,7 +9,8 @@
 
 namespace nacre {
 
-/// How often the actors of bridges look for changes, and for new bridges if there are none.
+/// How often the actors of bridges look for changes, and whether they have to take over a bridge.
+/// Without any bridge, they sleep.
 inline constexpr milliseconds bridge_interval{100};
 inline constexpr milliseconds idle_bridge_interval{1'000};
 

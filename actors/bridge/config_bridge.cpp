@@ -9,10 +9,19 @@ namespace nacre {
 void config_bridge_state::start(node_context_ptr ctx) {
   context = std::move(ctx);
   inbox.open(self->address());
-  self->delayed_send(self, idle_bridge_interval, caf::tick_atom_v);
+  tick_after(idle_bridge_interval);
 }
 
-void config_bridge_state::on(const caf::tick_atom&) {
+void config_bridge_state::tick_after(milliseconds delay) {
+  auto now = context->clock.steady();
+  timer.set(self, now + delay, now);
+}
+
+void config_bridge_state::on(const bridge_links_changed&) { tick_after(bridge_interval); }
+
+void config_bridge_state::on(const timer_fired& msg) {
+  if (!timer.rings(msg))
+    return;
   auto state = context->bridges.state.get();
   bridge_duty duty(*context);
   bool is_ready = is_ready_for_bridges(*context) && why_no_configs(*context) == obstacle::none;
@@ -36,8 +45,8 @@ void config_bridge_state::on(const caf::tick_atom&) {
     context->bridges.config_conflicts.set(
       std::make_shared<const std::map<std::string, std::size_t>>(std::move(now)));
   }
-  self->delayed_send(self, links.empty() ? idle_bridge_interval : bridge_interval,
-                     caf::tick_atom_v);
+  if (!state->links.empty())
+    tick_after(links.empty() ? idle_bridge_interval : bridge_interval);
 }
 
 void config_bridge_state::on(const compare_now& msg) {

@@ -7,6 +7,7 @@
 #include "actors/bridge/config_exchange.hpp"
 #include "actors/node_context.hpp"
 #include "actors/runtime/actor_base.hpp"
+#include "actors/runtime/alarm.hpp"
 
 namespace nacre {
 
@@ -24,7 +25,8 @@ struct config_bridge_state : actor_state {
   void on(const compare_now& msg);
   void on(const accept_removals& msg);
   void on(const bridge_reply auto& msg) { inbox.deliver(msg); }
-  void on(const caf::tick_atom& msg);
+  void on(const bridge_links_changed& msg);
+  void on(const timer_fired& msg);
 
   std::string summary() const;
   void details(json_writer& out) const;
@@ -35,9 +37,12 @@ private:
     std::unique_ptr<config_exchange> exchange;
   };
 
+  void tick_after(milliseconds delay);
+
   config_bridge_actor::pointer self;
   node_context_ptr context;
   bridge_inbox inbox;
+  alarm timer;
   std::map<std::string, link> links;
   /// Their number, as last published.
   std::map<std::string, std::size_t> conflicts;

@@ -56,7 +56,12 @@ service_bridge_state::link::link(service_bridge_state& of, bridge_link x,
 void service_bridge_state::start(node_context_ptr ctx) {
   context = std::move(ctx);
   inbox.open(self->address());
-  self->delayed_send(self, bridge_interval, caf::tick_atom_v);
+  tick_after(bridge_interval);
+}
+
+void service_bridge_state::tick_after(milliseconds delay) {
+  auto now = context->clock.steady();
+  timer.set(self, now + delay, now);
 }
 
 void service_bridge_state::update_links() {
@@ -84,12 +89,18 @@ void service_bridge_state::update_links() {
   }
 }
 
-void service_bridge_state::on(const caf::tick_atom&) {
+void service_bridge_state::on(const bridge_links_changed&) { tick_after(bridge_interval); }
+
+void service_bridge_state::on(const timer_fired& msg) {
+  if (!timer.rings(msg))
+    return;
   bool is_ready = is_ready_for_bridges(*context);
   if (is_ready)
     update_links();
-  self->delayed_send(self, links.empty() ? idle_bridge_interval : bridge_interval,
-                     caf::tick_atom_v);
+  if (!links.empty())
+    tick_after(bridge_interval);
+  else if (!surveys.empty() || !context->bridges.state.get()->links.empty())
+    tick_after(idle_bridge_interval);
   std::erase_if(surveys, [](auto& x) { return x->is_over(); });
   auto missing = context->bridges.missing.take(!links.empty());
   if (!is_ready)
@@ -114,7 +125,7 @@ void service_bridge_state::on(const caf::tick_atom&) {
       x->comparison.check(x->namespaces, now);
   }
 
-  if (now >= next_figures)
+  if (now >= next_figures || links.empty())
     publish_figures(now);
 }
 
@@ -218,6 +229,7 @@ void service_bridge_state::on(const compare_now& msg) {
 
 void service_bridge_state::on(const survey_nacos& msg) {
   auto i = links.find(msg.link.name);
+  tick_after(idle_bridge_interval); // removes the survey when it is over
   survey::start given{context, inbox, msg};
   switch (msg.what) {
     case survey_nacos::kind::check:

@@ -15,6 +15,7 @@
 #include "actors/bridge/survey.hpp"
 #include "actors/node_context.hpp"
 #include "actors/runtime/actor_base.hpp"
+#include "actors/runtime/alarm.hpp"
 
 namespace nacre {
 
@@ -32,7 +33,8 @@ struct service_bridge_state : actor_state {
   void on(const compare_now& msg);
   void on(const survey_nacos& msg);
   void on(const bridge_reply auto& msg) { inbox.deliver(msg); }
-  void on(const caf::tick_atom& msg);
+  void on(const bridge_links_changed& msg);
+  void on(const timer_fired& msg);
 
   std::string summary() const;
   void details(json_writer& out) const;
@@ -69,6 +71,7 @@ private:
   };
 
   /// Starts and ends links as operators have decided.
+  void tick_after(milliseconds delay);
   void update_links();
   void check_login(link& x);
   void read_names(link& x, steady_time now);
@@ -81,6 +84,7 @@ private:
   node_context_ptr context;
   std::shared_ptr<const bridge_state> state;
   bridge_inbox inbox;
+  alarm timer;
   std::map<std::string, std::unique_ptr<link>> links;
   std::vector<std::unique_ptr<survey>> surveys;
   steady_time next_figures = never;

@@ -60,6 +60,8 @@ public:
     remember(service,
              override_changes_of(before, x.now, view ? view->publications : publication_set()));
     context_->naming.metadata.set_overrides(service, x.now);
+    if (context_->naming.metadata.first_override_end())
+      caf::anon_send(context_->naming.override_keeper.get(), schedule_changed{});
     notify(service, instance_metadata_changed{answer_, commit_});
   }
 
@@ -111,6 +113,8 @@ public:
   }
   void operator()(const replicated::bridges_changed& x) const {
     context_->bridges.state.set(x.now);
+    caf::anon_send(context_->bridges.services.get(), bridge_links_changed{});
+    caf::anon_send(context_->bridges.configs.get(), bridge_links_changed{});
     complete(answer_);
   }
 
@@ -172,6 +176,7 @@ public:
     if (const ticket_ptr none; x.published)
       publication_of_change(publisher_, context_, none, by_)(*x.published);
     context_->configs.reviews.set(x.now);
+    caf::anon_send(context_->configs.draft_scheduler.get(), schedule_changed{});
     complete(answer_, {ec::none, std::to_string(x.draft)});
   }
 

@@ -71,6 +71,10 @@ link_handlers handlers_of(std::shared_ptr<const node_context> node) {
       node->cluster->membership.get(),
       peer_introduced{peer.address, peer.address, peer.level, std::move(back), peer.release});
   };
+  x.on_closed = [node](const std::string& address) {
+    if (auto peer = node->cluster->peers.find(address))
+      caf::anon_send(peer->actor.get(), accepted_link_changed{});
+  };
   x.on_frame = [node](const std::string& from, std::string frame) {
     return receive_frame(*node, from, std::move(frame));
   };

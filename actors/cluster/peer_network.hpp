@@ -81,6 +81,8 @@ struct link_handlers {
   std::function<bool(const std::string& address)> admits;
   /// A link opened. `back` sends frames to the peer over the same link.
   std::function<void(const peer_info& peer, std::shared_ptr<peer_link> back)> on_accepted;
+  /// That link has closed.
+  std::function<void(const std::string& address)> on_closed = [](const std::string&) {};
   /// A frame arrived. @returns false if the sender has been removed since the link opened
   std::function<bool(const std::string& from, std::string frame)> on_frame;
   /// A link was refused. `claimed` is the address that the dialer gave, without proof.

@@ -94,7 +94,7 @@ void connection_balancer_state::on(const caf::tick_atom&) {
   auto next = context->is_draining() ? moving_interval
               : rebalancing          ? rebalancing->interval
                                      : idle_interval;
-  self->delayed_send(self, next, caf::tick_atom_v);
+  self->delayed_send(self, context->next_tick(now, next) - now, caf::tick_atom_v);
 }
 
 // --- draining ---

@@ -117,21 +117,36 @@ std::size_t send_to_all(const cluster_context& cluster, const renewals& message,
 
 void beat_relay_state::start(node_context_ptr ctx) {
   context = std::move(ctx);
-  self->delayed_send(self, relay_interval, caf::tick_atom_v);
+  context->naming.leases.on_first_forward([address = self->address()] {
+    if (auto relay = caf::actor_cast<beat_relay_actor>(address))
+      caf::anon_send(relay, beats_waiting{});
+  });
+  relayed = context->clock.steady();
+  relay_soon();
 }
 
-void beat_relay_state::on(const caf::tick_atom&) {
-  self->delayed_send(self, relay_interval, caf::tick_atom_v);
+void beat_relay_state::relay_soon() {
+  timer.set(self, relayed + relay_interval, context->clock.steady());
+}
+
+void beat_relay_state::on(const beats_waiting&) { relay_soon(); }
+
+void beat_relay_state::on(const cluster_changed&) { relay_soon(); }
+
+void beat_relay_state::on(const timer_fired& msg) {
+  if (!timer.rings(msg))
+    return;
   auto& cluster = *context->cluster;
   auto& leases = context->naming.leases;
   auto view = cluster.now();
-  auto now = context->clock.steady();
+  auto now = relayed = context->clock.steady();
+  auto round = round_length(context->options.cluster);
   // A member that has returned may have missed many rounds.
-  if (now - round_began >= round_length(context->options.cluster)
-      || view->reunited() > round_began) {
+  if (now - round_began >= round || view->reunited() > round_began) {
     round_began = now;
     leases.start_round();
   }
+  timer.set(self, std::max(round_began + round, now + relay_interval), now);
   auto renewed = leases.take_forwarded();
   renewal_groups groups(cluster, *view);
   clients_by_service for_all;

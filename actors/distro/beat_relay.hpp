@@ -3,6 +3,7 @@
 #include "actors/cluster/cluster_context.hpp"
 #include "actors/node_context.hpp"
 #include "actors/runtime/actor_base.hpp"
+#include "actors/runtime/alarm.hpp"
 
 namespace nacre {
 
@@ -15,15 +16,21 @@ struct beat_relay_state : actor_state {
   explicit beat_relay_state(beat_relay_actor::pointer me) : self(me) {}
 
   void start(node_context_ptr context);
-  void on(const caf::tick_atom& msg);
+  void on(const beats_waiting& msg);
+  void on(const cluster_changed& msg);
+  void on(const timer_fired& msg);
 
   std::string summary() const;
   void details(json_writer& out) const;
 
 private:
+  void relay_soon();
+
   beat_relay_actor::pointer self;
   node_context_ptr context;
   std::uint64_t passed_on = 0;
+  alarm timer;
+  steady_time relayed{};
   steady_time round_began = never;
 };
 

@@ -37,7 +37,7 @@ constexpr milliseconds flight_max{30'000};
 /// Minimum interval between notifications to `membership` about frames other than heartbeats.
 constexpr milliseconds heard_interval{200};
 
-/// How often to look for closed links and unanswered questions.
+/// How often to look at unanswered questions. A heartbeat of 0.2.0 is up to this late.
 constexpr auto link_check_interval = 250ms;
 
 /// Maximum number of unanswered questions. Further ones are not sent.
@@ -107,7 +107,6 @@ void distro_peer_state::start(node_context_ptr ctx, cluster_peer_ptr other) {
     spawn_child(i);
   dial();
   choose_link();
-  self->delayed_send(self, link_check_interval, caf::tick_atom_v);
 }
 
 template <class Message>
@@ -175,7 +174,7 @@ void distro_peer_state::on(const link_opened& msg) {
   choose_link();
 }
 
-void distro_peer_state::on(const link_accepted&) { choose_link(); }
+void distro_peer_state::on(const accepted_link_changed&) { choose_link(); }
 
 void distro_peer_state::choose_link() {
   auto is_open = [](auto& x) { return x && x->is_open(); };
@@ -196,6 +195,7 @@ void distro_peer_state::choose_link() {
   if (!next)
     return;
   send_heartbeat();
+  schedule_tick();
   notify_children(true);
 }
 
@@ -261,21 +261,31 @@ void distro_peer_state::notify_children(bool open) {
   self->send(peer->load.get(), link_state{open});
 }
 
-void distro_peer_state::on(const caf::tick_atom&) {
-  self->delayed_send(self, link_check_interval, caf::tick_atom_v);
-  choose_link(); // a link that the peer dialled may have closed
+void distro_peer_state::schedule_tick() {
   auto now = context->clock.steady();
-  if (now - heartbeat_sent >= context->options.cluster.heartbeat_interval)
+  if (!questions.empty())
+    timer.set(self, now + link_check_interval, now);
+  if (in_use)
+    timer.set(self, heartbeat_due, now);
+}
+
+void distro_peer_state::on(const timer_fired& msg) {
+  if (!timer.rings(msg))
+    return;
+  auto now = context->clock.steady();
+  if (now >= heartbeat_due)
     send_heartbeat();
   std::erase_if(questions, [now, is_open = peer->open()](const auto& x) {
     return !is_open || now - x.second.asked >= x.second.survey->patience();
   });
+  schedule_tick();
 }
 
 void distro_peer_state::send_heartbeat() {
   if (!peer->open())
     return;
-  auto now = heartbeat_sent = context->clock.steady();
+  auto now = context->clock.steady();
+  heartbeat_due = context->next_tick(now, context->options.cluster.heartbeat_interval);
   auto view = context->cluster->now();
   heartbeat x;
   x.clock = context->clock.common.told(now);
@@ -421,6 +431,7 @@ void distro_peer_state::on(const ask_peer& msg) {
   auto id = ++last_question;
   if (questions.size() < questions_max && send(msg.survey->question(id)))
     questions[id] = {context->clock.steady(), msg.survey};
+  schedule_tick();
 }
 
 void distro_peer_state::take_answer(std::uint64_t id, cluster_message answer) {

@@ -6,6 +6,7 @@
 #include "actors/cluster/cluster_context.hpp"
 #include "actors/node_context.hpp"
 #include "actors/runtime/actor_base.hpp"
+#include "actors/runtime/alarm.hpp"
 #include "actors/surveys/peer_survey.hpp"
 #include "protocol/log_limiter.hpp"
 
@@ -22,11 +23,11 @@ struct distro_peer_state : supervising_state<std::size_t> {
   void start(node_context_ptr context, cluster_peer_ptr peer);
 
   void on(const link_opened& msg);
-  void on(const link_accepted& msg);
+  void on(const accepted_link_changed& msg);
   void on(const link_closed& msg);
   void on(const peer_frame& msg);
   void on(const ask_peer& msg);
-  void on(const caf::tick_atom& msg);
+  void on(const timer_fired& msg);
   void on(const dial_again& msg);
   void on(const respawn_child& msg);
 
@@ -58,6 +59,7 @@ private:
   template <class Message>
   void notify_membership(Message msg);
   void send_heartbeat();
+  void schedule_tick();
   bool send(cluster_message message) { return context->cluster->send(*peer, std::move(message)); }
   /// The latest incarnation of the peer that this node knows of.
   std::int64_t known_incarnation() const;
@@ -117,7 +119,8 @@ private:
   std::string dial_failure;
   /// Limits how often the reasons are logged.
   log_limiter failures{8};
-  steady_time heartbeat_sent{};
+  steady_time heartbeat_due{};
+  alarm timer;
   /// The latest incarnation from which a frame arrived.
   std::int64_t incarnation = 0;
   /// The last incarnation that announced that it stops.

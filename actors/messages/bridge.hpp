@@ -77,6 +77,9 @@ struct accept_removals {
   ticket_ptr answer{};
 };
 
+/// A bridge was added, changed or removed.
+struct bridge_links_changed {};
+
 /// Compares both sides now, instead of at the next regular time.
 struct compare_now {
   std::string link;

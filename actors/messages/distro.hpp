@@ -161,8 +161,8 @@ struct link_opened {
   std::string ip = {};
 };
 
-/// The peer dialled this node. Frames can be sent back over `cluster_peer::accepted`.
-struct link_accepted {};
+/// The link that the peer dialled has opened or closed: see `cluster_peer::accepted`.
+struct accepted_link_changed {};
 
 /// The link has closed, or could not be opened.
 struct link_closed {
@@ -239,6 +239,9 @@ struct sync_records {
   /// Released once queries return every record. May be null.
   ticket_ptr done;
 };
+
+/// The `lease_table` has got its first heartbeat to forward.
+struct beats_waiting {};
 
 /// The view of the cluster has changed.
 struct cluster_changed {

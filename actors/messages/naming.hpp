@@ -213,8 +213,8 @@ struct describe_overrides {
   ticket_ptr answer;
 };
 
-/// INTERNAL: remove overrides whose end has come.
-struct end_overrides {};
+/// Replicated data with deadlines has changed: overrides, or drafts of configurations.
+struct schedule_changed {};
 
 // --- recovery ---
 //

@@ -20,6 +20,9 @@ constexpr milliseconds tick_interval_max{250};
 /// How often leases are checked while more of them are due than one check can handle.
 constexpr milliseconds tick_interval_min{1};
 
+/// The interval while there is nothing to check.
+constexpr milliseconds resting_tick_interval = pause_detector::standstill / 2;
+
 /// If more time than this passed between two ticks, the process was paused and may have missed
 /// heartbeats. So every lease is renewed.
 constexpr milliseconds tick_gap_max{5'000};
@@ -49,7 +52,7 @@ void client_shard_state::start(node_context_ptr ctx, std::size_t shard_index) {
     ask_registry();
   }
   tick_interval = tick_interval_max;
-  self->delayed_send(self, tick_interval, caf::tick_atom_v);
+  schedule_tick();
 }
 
 // --- the four places of a publication ---
@@ -78,6 +81,8 @@ void client_shard_state::commit(const publication_ptr& row, const publication_pt
   cause.first = as.how == stamp::kind::same ? start_of<health_change_started>(*lease, as)
                                             : start_of<registration_started>(*lease, as);
   table.put(row, lease->renewed);
+  if (is_resting && table.has_checks())
+    schedule_tick();
   bool new_lease = !before || before->lease != lease;
   if (new_lease && lease->client.kind == client_kind::ephemeral)
     context->naming.leases.insert(lease);
@@ -308,11 +313,19 @@ lapse_rules client_shard_state::rules() const {
   return x;
 }
 
-void client_shard_state::on(const caf::tick_atom&) {
+void client_shard_state::schedule_tick() {
+  is_resting = !table.has_checks() && !recovery && renewed_at_least != last_tick;
+  auto now = context->clock.steady();
+  timer.set(self, context->next_tick(now, is_resting ? resting_tick_interval : tick_interval), now);
+}
+
+void client_shard_state::on(const timer_fired& msg) {
+  if (!timer.rings(msg))
+    return;
   // Each check handles a limited number of leases, so that other messages and threads don't wait.
   tick_interval = check_leases() ? std::max(tick_interval / 4, tick_interval_min)
                                  : std::min(tick_interval * 2, tick_interval_max);
-  self->delayed_send(self, tick_interval, caf::tick_atom_v);
+  schedule_tick();
 }
 
 bool client_shard_state::restart_terms_if_interrupted(steady_time now) {

@@ -8,6 +8,7 @@
 #include "actors/naming/client_table.hpp"
 #include "actors/node_context.hpp"
 #include "actors/runtime/actor_base.hpp"
+#include "actors/runtime/alarm.hpp"
 
 namespace nacre {
 
@@ -40,7 +41,7 @@ struct client_shard_state : actor_state {
   void on(const shard_recovery_started& msg);
   void on(const reassign_more& msg);
   void on(const announce_changes& msg);
-  void on(const caf::tick_atom& msg);
+  void on(const timer_fired& msg);
 
   std::string key() const { return std::to_string(index); }
   std::string summary() const;
@@ -104,6 +105,8 @@ private:
   /// Heartbeats that this node could not take don't count as missed: all leases start again after
   /// a pause, and whenever the node refuses requests. @returns whether that is the case now
   bool restart_terms_if_interrupted(steady_time now);
+  /// Sets the alarm. Without leases to check, the shard only has to notice pauses.
+  void schedule_tick();
   /// @returns whether more leases are due
   bool check_leases();
   void lapse_unhealthy(const lease_ptr& lease, const lapse_rules& rules);
@@ -163,6 +166,9 @@ private:
   steady_time last_tick{};
   /// Time until the next check of leases. Shorter while many are due.
   milliseconds tick_interval;
+  alarm timer;
+  /// The alarm is set later than `tick_interval`, because there was nothing to check.
+  bool is_resting = false;
   /// The view by which leases were last assigned to nodes. Null in a standalone node.
   cluster_view_ptr assigned_by;
   /// An assignment that has not reached all leases yet. The others are still assigned by `before`.

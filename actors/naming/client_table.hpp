@@ -92,6 +92,9 @@ public:
   /// messages don't wait: `has_due` returns whether there are more.
   std::vector<lapse> due(steady_time now, const lapse_rules& rules);
 
+  /// Whether any lease will have to be checked.
+  bool has_checks() const { return !publisher_checks_.empty() || !subscriber_checks_.empty(); }
+
   /// Whether leases have to be checked at `now`.
   bool has_due(steady_time now) {
     return publisher_checks_.has_due(now) || subscriber_checks_.has_due(now);

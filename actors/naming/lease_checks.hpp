@@ -17,6 +17,8 @@ public:
 
   void push(steady_time due, lease_ptr lease);
 
+  bool empty() const { return in_wheel_ == 0 && due_.empty(); }
+
   /// Whether a lease is due at `now`.
   bool has_due(steady_time now);
 

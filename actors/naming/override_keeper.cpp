@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "actors/base/wall_deadline.hpp"
 #include "actors/cluster/cluster_context.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/naming/override_json.hpp"
@@ -18,9 +19,6 @@ namespace {
 
 /// Maximum number of expired overrides of one service that are removed in one batch.
 constexpr std::size_t expired_at_once_max = 10'000;
-
-/// How often to look for overrides whose end has come.
-constexpr milliseconds end_interval{500};
 
 /// A silent member may still serve instances that the other nodes have removed.
 bool knows_all_instances(const node_context& node) {
@@ -110,11 +108,24 @@ private:
 void override_keeper_state::start(node_context_ptr ctx) {
   context = std::move(ctx);
   self->delayed_send(self, context->options.cleaning.expired_metadata_interval, caf::tick_atom_v);
-  self->delayed_send(self, end_interval, end_overrides{});
+  await_next_end();
 }
 
-void override_keeper_state::on(const end_overrides&) {
-  self->delayed_send(self, end_interval, end_overrides{});
+void override_keeper_state::await_next_end() {
+  if (auto end_ms = context->naming.metadata.first_override_end())
+    timer.set(self, next_look_at(*end_ms, context->clock), context->clock.steady());
+}
+
+void override_keeper_state::on(const schedule_changed&) { await_next_end(); }
+
+void override_keeper_state::on(const timer_fired& msg) {
+  if (!timer.rings(msg))
+    return;
+  await_next_end();
+  end_overrides();
+}
+
+void override_keeper_state::end_overrides() {
   if (context->clock.awaits_others())
     return;
   auto now = to_ms(context->clock.surely_reached());

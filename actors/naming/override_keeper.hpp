@@ -6,6 +6,7 @@
 
 #include "actors/node_context.hpp"
 #include "actors/runtime/actor_base.hpp"
+#include "actors/runtime/alarm.hpp"
 
 namespace nacre {
 
@@ -21,19 +22,24 @@ struct override_keeper_state : actor_state {
   void start(node_context_ptr context);
 
   void on(const describe_overrides& msg);
-  void on(const end_overrides& msg);
+  void on(const schedule_changed& msg);
+  void on(const timer_fired& msg);
   void on(const caf::tick_atom& msg);
 
   std::string summary() const;
   void details(json_writer& out) const;
 
 private:
+  void await_next_end();
+  /// Proposes to remove the overrides whose end has come.
+  void end_overrides();
   /// Proposes to remove overrides whose instances were removed long ago.
   /// @param is_sure whether an instance that this node lacks is really absent
   void expire_overrides(const service_ref& service, bool is_sure);
 
   override_keeper_actor::pointer self;
   node_context_ptr context;
+  alarm timer;
   /// Since when the instance of an override is known to be absent, by service and id.
   std::map<std::pair<service_ref, std::string>, steady_time> absent_since;
 };

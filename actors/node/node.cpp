@@ -115,11 +115,19 @@ void node_state::start(node_context_ptr ctx) {
   for (std::size_t i = 0; i < places.size(); ++i)
     if (!places[i].take_over()) // otherwise, it is still running after a failure of the root actor
       places[i].spawn(children.next_birth(i));
-  on(caf::tick_atom_v);
+  tend_warm_up();
 }
 
-void node_state::on(const caf::tick_atom&) {
+void node_state::on(const cluster_changed&) { tend_warm_up(); }
+
+void node_state::on(const timer_fired& msg) {
+  if (timer.rings(msg))
+    tend_warm_up();
+}
+
+void node_state::tend_warm_up() {
   constexpr milliseconds interval{100};
+  constexpr milliseconds report_interval{1'000}; // the report of a member can end the warm-up
   auto& warm_up = context->warm_up;
   if (warm_up.is_over)
     return warm_up.remembered.set(nullptr);
@@ -131,7 +139,10 @@ void node_state::on(const caf::tick_atom&) {
     context->naming.directory.stop_awaiting(); // first, because xDS looks again once it is over
     warm_up.is_over = true;
   }
-  self->delayed_send(self, interval, caf::tick_atom_v);
+  auto now = context->clock.steady();
+  auto left = warm_up.began.load() == never ? interval : warm_up_left(*context);
+  timer.set(
+    self, std::min(now + std::max(left, interval), context->next_tick(now, report_interval)), now);
 }
 
 void node_state::on_down(const caf::down_msg& msg) {

@@ -6,6 +6,7 @@
 
 #include "actors/node_context.hpp"
 #include "actors/runtime/actor_base.hpp"
+#include "actors/runtime/alarm.hpp"
 
 namespace nacre {
 
@@ -19,8 +20,8 @@ struct node_state : supervising_state<std::size_t> {
   void start(node_context_ptr context);
 
   void on(const respawn_child& msg);
-  /// Only until the warm-up is over.
-  void on(const caf::tick_atom&);
+  void on(const cluster_changed& msg);
+  void on(const timer_fired& msg);
 
   std::string summary() const;
   void details(json_writer& out) const;
@@ -43,6 +44,8 @@ private:
   template <class State, class Cell, class Function, class... Args>
   void add(Cell& cell, Function function, Args... args);
   void add_children();
+  /// Starts and ends the warm-up, and sets the alarm until it is over.
+  void tend_warm_up();
   void on_down(const caf::down_msg& msg);
   void on_exit(const caf::exit_msg& msg);
   /// Stops the last child that still runs. After the last one, stops the actors that the children
@@ -51,6 +54,7 @@ private:
 
   node_actor::pointer self;
   node_context_ptr context;
+  alarm timer;
   std::vector<place> places;
   bool stopping = false;
 };

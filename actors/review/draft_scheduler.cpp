@@ -4,15 +4,13 @@
 #include <utility>
 
 #include "actors/base/joined_tickets.hpp"
+#include "actors/base/wall_deadline.hpp"
 #include "actors/review/record_draft.hpp"
 #include "protocol/text/counted.hpp"
 
 namespace nacre {
 
 namespace {
-
-/// The wall clock can be set, so the actor looks at it regularly instead of setting an alarm.
-constexpr milliseconds due_drafts_interval{500};
 
 /// After this time, the `store` has answered a proposal.
 constexpr milliseconds due_draft_patience{4'000};
@@ -21,11 +19,25 @@ constexpr milliseconds due_draft_patience{4'000};
 
 void draft_scheduler_state::start(node_context_ptr ctx) {
   context = std::move(ctx);
-  self->delayed_send(self, due_drafts_interval, caf::tick_atom_v);
+  await_next_draft();
 }
 
-void draft_scheduler_state::on(const caf::tick_atom&) {
-  self->delayed_send(self, due_drafts_interval, caf::tick_atom_v);
+void draft_scheduler_state::await_next_draft() {
+  auto state = context->configs.reviews.get();
+  auto next = steady_time::max();
+  for (auto& [id, draft] : state->drafts)
+    if (draft->at == config_draft::stage::scheduled)
+      next = std::min(next, next_look_at(draft->publish_ms, context->clock));
+  if (next != steady_time::max())
+    timer.set(self, next, context->clock.steady());
+}
+
+void draft_scheduler_state::on(const schedule_changed&) { await_next_draft(); }
+
+void draft_scheduler_state::on(const timer_fired& msg) {
+  if (!timer.rings(msg))
+    return;
+  await_next_draft();
   auto now = context->clock.steady();
   std::erase_if(proposed, [&](auto& x) { return now - x.second >= due_draft_patience; });
   if (auto group = context->store.view.get();

@@ -6,6 +6,7 @@
 
 #include "actors/node_context.hpp"
 #include "actors/runtime/actor_base.hpp"
+#include "actors/runtime/alarm.hpp"
 
 namespace nacre {
 
@@ -18,16 +19,19 @@ struct draft_scheduler_state : actor_state {
 
   void start(node_context_ptr context);
 
-  void on(const caf::tick_atom& msg);
+  void on(const schedule_changed& msg);
+  void on(const timer_fired& msg);
 
   std::string summary() const;
   void details(json_writer& out) const;
 
 private:
+  void await_next_draft();
   std::size_t scheduled_drafts() const;
 
   draft_scheduler_actor::pointer self;
   node_context_ptr context;
+  alarm timer;
   /// When the publish of a due draft was last proposed, by its id.
   std::map<std::uint64_t, steady_time> proposed;
 };

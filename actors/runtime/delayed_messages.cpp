@@ -89,8 +89,8 @@ void delayed_messages::run() {
     wakes_at_ = schedule_.empty() ? time_point::max() : schedule_.begin()->first;
     if (schedule_.empty()) // the latest time would overflow where the library converts it
       changed_.wait(guard);
-    else
-      changed_.wait_until(guard, wakes_at_);
+    else // timers for the same millisecond share one wakeup
+      changed_.wait_until(guard, std::chrono::ceil<std::chrono::milliseconds>(wakes_at_));
   }
   guard.unlock();
   cancel_all();

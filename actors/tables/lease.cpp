@@ -1,5 +1,7 @@
 #include "actors/tables/lease.hpp"
 
+#include <utility>
+
 namespace nacre {
 
 renewal_result lease_table::renew(const hashed_service_key& service, std::string_view ip,
@@ -46,6 +48,13 @@ void lease_table::forward(const lease_ptr& x) const {
     return;
   std::lock_guard guard(forwarded_lock_);
   forwarded_.push_back(x);
+  if (forwarded_.size() == 1)
+    on_first_forward_();
+}
+
+void lease_table::on_first_forward(std::function<void()> f) {
+  std::lock_guard guard(forwarded_lock_);
+  on_first_forward_ = std::move(f);
 }
 
 std::vector<lease_ptr> lease_table::take_forwarded() {

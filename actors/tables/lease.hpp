@@ -2,6 +2,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
 #include <mutex>
 #include <shared_mutex>
 #include <string_view>
@@ -100,6 +101,9 @@ public:
 
   /// Notes that other nodes have to learn of the latest heartbeat for `x`.
   void forward(const lease_ptr& x) const;
+
+  /// Sets what `forward` calls, under a lock, if no other heartbeat was waiting.
+  void on_first_forward(std::function<void()> f);
 
   /// Returns the leases renewed since the last call whose heartbeats have to be forwarded: to the
   /// responsible node, or to all nodes if it is the first one in this round.
@@ -206,6 +210,7 @@ private:
   std::atomic<std::uint8_t> round_{0};
   mutable std::mutex forwarded_lock_;
   mutable std::vector<lease_ptr> forwarded_;
+  std::function<void()> on_first_forward_ = [] {};
 };
 
 } // namespace nacre

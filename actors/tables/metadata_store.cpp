@@ -100,6 +100,11 @@ std::vector<service_ref> metadata_store::services_with_ended_overrides(std::int6
   return result;
 }
 
+std::optional<std::int64_t> metadata_store::first_override_end() const {
+  std::shared_lock guard(lock_);
+  return ends_.empty() ? std::nullopt : std::optional(ends_.begin()->first);
+}
+
 std::vector<namespace_record> metadata_store::namespaces() const {
   std::shared_lock guard(lock_);
   std::vector<namespace_record> result;

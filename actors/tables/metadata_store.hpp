@@ -40,6 +40,8 @@ public:
   /// Services with overrides that end at this time or earlier. Fast, however many there are.
   /// @param now_ms milliseconds since 1970
   std::vector<service_ref> services_with_ended_overrides(std::int64_t now_ms) const;
+  /// The earliest end of an override, in milliseconds since 1970.
+  std::optional<std::int64_t> first_override_end() const;
 
   /// Sorted by id, without the public namespace.
   std::vector<namespace_record> namespaces() const;

@@ -296,8 +296,10 @@ void accepted_link::leave() {
     return;
   bool proved = phase_ == phase::proved;
   desk_->remove(self(), proved ? said_.dialer : std::string(), ip_);
-  if (proved)
-    logs::cluster.debug("link-closed from {}", said_.dialer);
+  if (!proved)
+    return;
+  logs::cluster.debug("link-closed from {}", said_.dialer);
+  desk_->handlers.on_closed(said_.dialer);
 }
 
 } // namespace nacre

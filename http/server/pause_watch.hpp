@@ -27,7 +27,7 @@ private:
     std::mutex lock;
     std::condition_variable_any stopped;
     for (std::unique_lock guard(lock); !stop.stop_requested(); detector_.tick(steady_now()))
-      stopped.wait_for(guard, stop, pause_detector::standstill / 8, [] { return false; });
+      stopped.wait_for(guard, stop, pause_detector::tick_interval, [] { return false; });
   }
 
   pause_detector detector_;

@@ -175,7 +175,8 @@ void simulated_network::deliver(const cable_ptr& x, const std::string& frame, bo
 void simulated_network::close(const cable_ptr& x, link_end end, const std::string& why) {
   if (std::exchange(x->closed, true))
     return;
-  x->open = false;
+  if (auto to = nodes_.find(x->to); std::exchange(x->open, false) && to != nodes_.end())
+    to->second.on_closed(x->from);
   cables_.erase(x->number);
   if (auto listener = std::exchange(x->listener, nullptr))
     listener->on_closed(end, why);

@@ -1,0 +1,70 @@
+// What the actors of a cluster do without requests.
+#include <doctest/doctest.h>
+
+#include <map>
+#include <string>
+
+#include "tests/kit/simulated_cluster.hpp"
+
+TEST_SUITE_BEGIN("rest");
+
+using namespace nacre;
+using namespace nacre::test;
+using namespace std::chrono_literals;
+
+namespace {
+
+/// How many alarms each kind of actor has got on a node.
+std::map<std::string, std::uint64_t> alarms_of(const node_context& node) {
+  std::map<std::string, std::uint64_t> all;
+  for (auto& x : node.runtime.messages.totals())
+    if (x.type->type == typeid(timer_fired))
+      all[x.type->kind.name] += x.count;
+  return all;
+}
+
+} // namespace
+
+TEST_CASE("an idle leader sends frequent heartbeats only beside a member of 0.2.0") {
+  for (bool has_older_member : {false, true}) {
+    simulated_cluster cluster(1);
+    if (has_older_member)
+      cluster.net->old_nodes[cluster.nodes[2].address] = baseline_level;
+    cluster.start_all();
+    auto leads = [&](std::size_t i) {
+      return cluster.nodes[i].context->store.view.get()->leads_here;
+    };
+    if (leads(2)) {
+      caf::anon_send(cluster.nodes[2].context->store.raft.get(), transfer_leadership{});
+      cluster.run(2s);
+    }
+    auto& leader = *cluster.nodes[leads(0) ? 0 : 1].context;
+    auto before = alarms_of(leader)["store"];
+    cluster.run(10s);
+    CHECK((alarms_of(leader)["store"] - before >= 100) == has_older_member);
+  }
+}
+
+TEST_CASE("actors of an idle cluster sleep, also after a write and a heartbeat") {
+  constexpr std::uint64_t seconds = 20;
+  const std::map<std::string, std::uint64_t> allowed{
+    {"store", 4 * seconds},        {"membership", 2 * seconds}, {"distro-peer", 2 * seconds},
+    {"client-shard", 2 * seconds}, {"node", seconds},           {"beat-relay", 1}};
+  simulated_cluster cluster(1);
+  cluster.start_all();
+  cluster.register_instance(0, "p", "10.0.0.1", {}, false);
+  cluster.register_instance(0, "s", "10.0.0.2");
+  cluster.run(1s);
+  REQUIRE(cluster.beat(1, "s", "10.0.0.2"));
+  cluster.deregister(0, "s", "10.0.0.2");
+  cluster.run(10s);
+  for (auto& node : cluster.nodes) {
+    auto before = alarms_of(*node.context);
+    cluster.run(std::chrono::seconds(seconds));
+    for (auto& [kind, count] : alarms_of(*node.context)) {
+      auto name = kind;
+      CAPTURE(name);
+      CHECK(count - before[kind] <= (allowed.contains(kind) ? allowed.at(kind) : 0));
+    }
+  }
+}
