@@ -14,7 +14,6 @@ import argparse
 import http.client
 import json
 import os
-import re
 import socket
 import statistics
 import struct
@@ -28,7 +27,7 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from itertools import cycle
 
-from bench.grpc_load import Client, load, naming_request, registration, registrations
+from bench.grpc_load import Client, load, registration, registrations, subscription
 from bench.http_load import LIST, METADATA, Fleet, HttpLoad
 from bench.server import CORES, ROOT, SETTINGS, Server, await_ready, running, stop_on_signals
 from tests.harness.checks import check, check_equal, eventually
@@ -98,22 +97,16 @@ def await_push(client: Client, text: bytes) -> tuple[int, bytes]:
     return seconds * 1_000_000_000 + ns, data
 
 
-def acknowledge(client: Client, data: bytes) -> None:
-    for number in re.findall(rb'"requestId":"(\d+)"', data):
-        client.answer("NotifySubscriberResponse", {"resultCode": 200, "requestId": number.decode()})
-
-
 def push(program: str, services: int) -> None:
     for count, changes in (1, 400), (services // 100, 25):
         fleet = Fleet(changes, changes)  # each change has its own service, so that none are merged
-        subscriptions = [naming_request("SubscribeServiceRequest", fleet.service(i), subscribe=True,
-                                        clusters="") for i in range(changes)]
+        subscriptions = [subscription(fleet, i) for i in range(changes)]
         with running(program) as server:
             publisher, *subscribers = (Client(server.port + 1000) for _ in range(1 + count))
             for client in subscribers:
                 client.socket.setsockopt(socket.SOL_SOCKET, SO_TIMESTAMPNS, 1)
                 client.send(subscriptions)
-                acknowledge(client, client.finish())
+                client.acknowledge(client.finish())
             time.sleep(6)  # until the pushes that follow the subscriptions are over
             waits_ms, cpu_us = [], []
             for i in range(changes):
@@ -125,7 +118,7 @@ def push(program: str, services: int) -> None:
                 cpu_us.append((server.cpu_ns() - cpu) / 1e3 / count)
                 waits_ms.append((max(at for at, _ in pushes) - sent) / 1e6)
                 for client, (_, data) in zip(subscribers, pushes):
-                    acknowledge(client, data)
+                    client.acknowledge(data)
         say_waits(f"push to {count:,}", waits_ms, cpu_us=statistics.median(cpu_us))
 
 

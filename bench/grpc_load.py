@@ -3,6 +3,7 @@ count the responses, so that they cost less than the server.
 """
 
 import itertools
+import re
 import select
 import socket
 import struct
@@ -67,6 +68,11 @@ class Client:
     def answer(self, kind: str, body: Mapping[str, object]) -> None:
         """Sends a message on the connection's stream."""
         self.socket.sendall(frame(DATA, 0, self.stream, payload(kind, body)))
+
+    def acknowledge(self, data: bytes) -> None:
+        """Answers the pushes in these frames."""
+        for number in re.findall(rb'"requestId":"(\d+)"', data):
+            self.answer("NotifySubscriberResponse", {"resultCode": 200, "requestId": number.decode()})
 
     def ask(self, kind: str, body: dict[str, object]) -> bytes:
         """Returns what arrives until the call is complete."""
@@ -145,6 +151,10 @@ def registrations(fleet: Fleet, client: int, clients: int, weights: tuple[int, .
 def query(fleet: Fleet, number: int, token: str = "") -> bytes:
     return naming_request("ServiceQueryRequest", fleet.service(number), token, cluster="",
                           healthyOnly=False, udpPort=0)
+
+
+def subscription(fleet: Fleet, number: int) -> bytes:
+    return naming_request("SubscribeServiceRequest", fleet.service(number), subscribe=True, clusters="")
 
 
 def load(server: Server, clients: list[Client], requests: list[Iterator[bytes]], seconds: int,
