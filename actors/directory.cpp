@@ -84,7 +84,7 @@ void directory::replace_actor(const service_key_view& name, const service_actor&
 
 std::vector<service_view_ptr> directory::listed_views(std::string_view namespace_id) const {
   // Looking up each service is only faster than a full scan if the namespace is small.
-  if (!namespace_id.empty() && listed_in(std::string(namespace_id)) * 8 < size_) {
+  if (!namespace_id.empty() && listed_in(namespace_id) * 8 < size_) {
     std::vector<service_view_ptr> views;
     for_each_listed({namespace_id, "", ""}, [&](const service_ref& key) {
       if (auto view = find(key->view()); view && view->listed)
