@@ -80,8 +80,12 @@ bool config_table::is_small(std::string_view namespace_id) const {
          && count_of(per_namespace_, std::string(namespace_id)) * 8 < dense_.size();
 }
 
+std::vector<config_entry_ptr> config_table::unsorted(std::string_view namespace_id) const {
+  return select(namespace_id, [](auto&) { return true; });
+}
+
 std::vector<config_entry_ptr> config_table::all(std::string_view namespace_id) const {
-  auto result = select(namespace_id, [](auto&) { return true; });
+  auto result = unsorted(namespace_id);
   sort_by_creation(result);
   return result;
 }

@@ -35,8 +35,10 @@ public:
   /// All entries, or those of one namespace, in the order in which they were created.
   std::vector<config_entry_ptr> all(std::string_view namespace_id = {}) const;
 
-  /// The same for those that `is_wanted(const config_entry&)` selects, in no particular order. It
-  /// runs under the lock.
+  /// The same in no particular order.
+  std::vector<config_entry_ptr> unsorted(std::string_view namespace_id) const;
+
+  /// Those of them that `is_wanted(const config_entry&)` selects. It runs under the lock.
   template <class Filter>
   std::vector<config_entry_ptr> select(std::string_view namespace_id, Filter is_wanted) const {
     std::vector<config_entry_ptr> result;

@@ -38,7 +38,7 @@ visible_content content_for(const node_context& node, const read_rights& rights,
     result.configs = node.configs.table.size_of(namespace_id);
     result.is_visible = true;
   } else {
-    auto all = node.configs.table.select(namespace_id, [](auto&) { return true; });
+    auto all = node.configs.table.unsorted(namespace_id);
     result.configs = static_cast<std::size_t>(
       std::count_if(all.begin(), all.end(), [&](auto& x) { return rights.may_read(x->key); }));
   }

@@ -68,7 +68,7 @@ auto wanted_order(const http_call& c) {
 /// The configurations of the namespace that the caller may read, in no particular order.
 std::vector<config_entry_ptr> readable_configs(const http_call& c) {
   auto space = all_in_namespace(c);
-  auto all = c.context().configs.table.select(space.namespace_id, [](auto&) { return true; });
+  auto all = c.context().configs.table.unsorted(space.namespace_id);
   if (!may_access(c, space, access_action::read) || !may_read_all_resources(c, space.namespace_id))
     std::erase_if(all, [&](auto& x) { return !may_access(c, x->key, access_action::read); });
   return all;

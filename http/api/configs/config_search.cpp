@@ -53,7 +53,7 @@ std::vector<config_entry_ptr> find_configs(const http_call& c, std::size_t sorte
   };
   std::vector<config_entry_ptr> found;
   if (!is_name(data_id) || !is_name(group))
-    found = table.select(space, [](auto&) { return true; });
+    found = table.unsorted(space);
   else if (auto one = table.find({space, std::string(group), std::string(data_id)}))
     found = {std::move(one)};
   // Patterns and contents can be slow, so the table is not locked meanwhile.
