@@ -27,10 +27,8 @@ void explain(const missing_query& x) {
   std::unordered_set<std::string_view> stems;
   for (auto& one : *x.found)
     stems.insert(config_stem(one.key.data_id));
-  auto similar = x.node->configs.table.select({}, [&](const config_entry& entry) {
-    std::string_view name = entry.key.data_id;
-    return stems.contains(name) || stems.contains(name.substr(0, name.rfind('.')));
-  });
+  auto similar = x.node->configs.table.select(
+    {}, [&](const config_entry& entry) { return stems.contains(config_stem(entry.key.data_id)); });
   sort_by_creation(similar);
   std::vector<config_key> existing;
   for (auto& entry : similar)
