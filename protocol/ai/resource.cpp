@@ -57,8 +57,12 @@ std::string resource_name::group_of(resource_kind kind) {
   return "nacre-" + std::string(row_of(kind).word);
 }
 
+std::string resource_name::versions_group_of(resource_kind kind) {
+  return group_of(kind) + "-version";
+}
+
 config_key resource_name::key_of(std::string_view version) const {
-  return {namespace_id, group_of(kind) + "-version", id_ + ':' + std::string(version)};
+  return {namespace_id, versions_group_of(kind), id_ + ':' + std::string(version)};
 }
 
 std::optional<config_key> resource_name::key_of_latest() const {
@@ -70,8 +74,8 @@ std::optional<config_key> resource_name::key_of_latest() const {
 
 bool is_resource_group(std::string_view group) {
   return group.starts_with("nacre-") && std::ranges::any_of(resource_kinds, [&](auto& x) {
-           auto own = resource_name::group_of(x.kind);
-           return group == own || group == own + "-version";
+           return group == resource_name::group_of(x.kind)
+                  || group == resource_name::versions_group_of(x.kind);
          });
 }
 

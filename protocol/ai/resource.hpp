@@ -54,6 +54,7 @@ public:
   resource_name(resource_kind of_kind, std::string in_namespace, std::string text);
 
   static std::string group_of(resource_kind kind);
+  static std::string versions_group_of(resource_kind kind);
   config_key key() const { return {namespace_id, group_of(kind), id_}; }
   config_key key_of(std::string_view version) const;
   /// Where Nacos keeps the latest prompt. Nothing for other kinds, and if the name is no dataId.

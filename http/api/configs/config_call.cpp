@@ -84,10 +84,12 @@ bool lacks_ai_permission(const http_call& c, const config_key& key, access_actio
 }
 
 bool may_read_all_resources(const http_call& c, const std::string& namespace_id) {
+  auto may_read = [&](std::string group) {
+    return may_access(c, {namespace_id, std::move(group), {}}, access_action::read);
+  };
   return std::ranges::all_of(ai::resource_kinds, [&](auto& x) {
-    auto group = ai::resource_name::group_of(x.kind);
-    return may_access(c, {namespace_id, group, {}}, access_action::read)
-           && may_access(c, {namespace_id, group + "-version", {}}, access_action::read);
+    return may_read(ai::resource_name::group_of(x.kind))
+           && may_read(ai::resource_name::versions_group_of(x.kind));
   });
 }
 
