@@ -43,11 +43,9 @@ bool may_match_many(const http_call& c) {
 std::vector<config_entry_ptr> matching_rollouts(const http_call& c) {
   auto only = named_config(c);
   bool is_any_namespace = c.optional("namespaceId").empty();
-  auto& table = c.context().configs.table;
-  auto found = may_match_many(c) ? table.with_rollouts() : std::vector{table.find(only)};
+  auto found = c.context().configs.table.with_rollouts();
   std::erase_if(found, [&](const config_entry_ptr& x) {
-    return !(x && x->gray(rollout_name)
-             && (is_any_namespace || x->key.namespace_id == only.namespace_id)
+    return !((is_any_namespace || x->key.namespace_id == only.namespace_id)
              && (only.group.empty() || x->key.group == only.group)
              && (only.data_id.empty() || x->key.data_id == only.data_id));
   });
