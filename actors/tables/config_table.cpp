@@ -1,6 +1,7 @@
 #include "actors/tables/config_table.hpp"
 
 #include <algorithm>
+#include <atomic>
 #include <mutex>
 
 #include "containers/keyed_hash.hpp"
@@ -31,36 +32,53 @@ config_entry_ptr config_table::find(const config_key& key) const {
   return i == entries_.end() ? nullptr : i->second.entry;
 }
 
+config_list& config_table::own_list(const std::string& namespace_id,
+                                    std::unique_lock<std::shared_mutex>& guard) {
+  auto& list = per_namespace_[namespace_id];
+  if (!list) {
+    list = std::make_shared<config_list>();
+  } else if (list.use_count() > 1) {
+    guard.unlock(); // there is no other writer, and queries must not wait
+    auto copy = std::make_shared<config_list>(*list);
+    guard.lock();
+    list = std::move(copy);
+  }
+  std::atomic_thread_fence(std::memory_order_acquire); // readers release a list without the lock
+  return *list;
+}
+
 std::uint64_t config_table::set(const config_key& key, config_entry_ptr entry) {
   std::unique_lock guard(lock_);
+  auto& list = own_list(key.namespace_id, guard);
   group_versions_[keyed_hash({key.namespace_id, key.group}) % group_versions_.size()] = ++version_;
   if (entry) {
     auto [place, is_new] = entries_.try_emplace(key);
     auto& known = place->second;
     if (is_new) {
       ordered_.insert(&*place);
-      known.place = dense_.size();
-      dense_.push_back(&*place);
-      ++per_namespace_[key.namespace_id];
+      known.place = list.size();
+      list.emplace_back();
       ++per_group_[key.group];
     }
     if (entry->gray(rollout_name))
       rollouts_.insert(&*place);
     else
       rollouts_.erase(&*place);
+    list[known.place] = entry;
     known.entry = std::move(entry);
     return ++known.changes;
   }
   if (auto place = entries_.find(key); place != entries_.end()) {
     rollouts_.erase(&*place);
     ordered_.erase(&*place);
-    dense_.back()->second.place = place->second.place;
-    dense_[place->second.place] = dense_.back();
-    dense_.pop_back();
+    entries_.at(list.back()->key).place = place->second.place;
+    list[place->second.place].swap(list.back());
+    list.pop_back();
     entries_.erase(place);
-    count_down(per_namespace_, key.namespace_id);
     count_down(per_group_, key.group);
   }
+  if (list.empty())
+    per_namespace_.erase(key.namespace_id);
   return 0;
 }
 
@@ -75,33 +93,24 @@ std::uint64_t config_table::version() const {
   return version_;
 }
 
-bool config_table::is_small(std::string_view namespace_id) const {
-  return !namespace_id.empty()
-         && count_of(per_namespace_, std::string(namespace_id)) * 8 < dense_.size();
-}
-
-std::vector<config_entry_ptr> config_table::unsorted(std::string_view namespace_id) const {
-  return select(namespace_id, [](auto&) { return true; });
+std::shared_ptr<const config_list> config_table::unsorted(std::string_view namespace_id) const {
+  std::shared_lock guard(lock_);
+  auto i = per_namespace_.find(namespace_id);
+  return i == per_namespace_.end() ? std::make_shared<config_list>() : i->second;
 }
 
 std::vector<config_entry_ptr> config_table::all(std::string_view namespace_id) const {
-  auto result = unsorted(namespace_id);
+  auto result = namespace_id.empty() ? select([](auto&) { return true; }) : *unsorted(namespace_id);
   sort_by_creation(result);
   return result;
 }
 
-void sort_by_creation(std::vector<config_entry_ptr>& all, std::size_t count) {
-  if (count < all.size())
-    std::ranges::partial_sort(all, all.begin() + static_cast<std::ptrdiff_t>(count), {},
-                              &config_entry::id);
-  else
-    std::ranges::sort(all, {}, &config_entry::id);
-}
+void sort_by_creation(config_list& all) { std::ranges::sort(all, {}, &config_entry::id); }
 
 std::vector<std::string> config_table::namespaces() const {
   std::shared_lock guard(lock_);
   std::vector<std::string> result;
-  for (auto& [id, count] : per_namespace_)
+  for (auto& [id, list] : per_namespace_)
     result.push_back(id);
   return result;
 }
@@ -127,7 +136,8 @@ std::vector<config_entry_ptr> config_table::with_rollouts() const {
 
 std::size_t config_table::size_of(const std::string& namespace_id) const {
   std::shared_lock guard(lock_);
-  return count_of(per_namespace_, namespace_id);
+  auto i = per_namespace_.find(namespace_id);
+  return i == per_namespace_.end() ? 0 : i->second->size();
 }
 
 std::size_t config_table::size_of_group(const std::string& group) const {

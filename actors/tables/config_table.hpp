@@ -1,10 +1,13 @@
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
+#include <mutex>
 #include <optional>
 #include <set>
 #include <shared_mutex>
@@ -15,6 +18,8 @@
 #include "protocol/configs/config_state.hpp"
 
 namespace nacre {
+
+using config_list = std::vector<config_entry_ptr>;
 
 /// The committed configurations, without their contents. Only `state_publisher` writes them. Reads
 /// are thread-safe and return immutable values.
@@ -35,27 +40,20 @@ public:
   /// All entries, or those of one namespace, in the order in which they were created.
   std::vector<config_entry_ptr> all(std::string_view namespace_id = {}) const;
 
-  /// The same in no particular order.
-  std::vector<config_entry_ptr> unsorted(std::string_view namespace_id) const;
+  /// The entries of a namespace in no particular order, without copying them. Never null. Release
+  /// it soon: the next change of the namespace makes a copy while it is in use.
+  std::shared_ptr<const config_list> unsorted(std::string_view namespace_id) const;
 
-  /// Those of them that `is_wanted(const config_entry&)` selects. It runs under the lock.
+  /// The entries that `is_wanted(const config_entry&)` selects, in no particular order. It runs
+  /// under the lock.
   template <class Filter>
-  std::vector<config_entry_ptr> select(std::string_view namespace_id, Filter is_wanted) const {
-    std::vector<config_entry_ptr> result;
-    auto add = [&](const row* x) {
-      if (is_wanted(*x->second.entry))
-        result.push_back(x->second.entry);
-    };
-    std::shared_lock guard(lock_);
-    if (is_small(namespace_id)) {
-      for (auto i = ordered_.lower_bound(config_key{std::string(namespace_id), {}, {}});
-           i != ordered_.end() && (*i)->first.namespace_id == namespace_id; ++i)
-        add(*i);
-    } else {
-      for (const auto* x : dense_)
-        if (namespace_id.empty() || x->first.namespace_id == namespace_id)
-          add(x);
-    }
+  config_list select(Filter is_wanted) const {
+    config_list result;
+    for_each([&](const config_entry_ptr& x) {
+      if (is_wanted(*x))
+        result.push_back(x);
+      return true;
+    });
     return result;
   }
 
@@ -64,9 +62,10 @@ public:
   template <class F>
   void for_each(F f) const {
     std::shared_lock guard(lock_);
-    for (auto& [key, x] : entries_)
-      if (!f(x.entry))
-        return;
+    for (const auto& [id, list] : per_namespace_)
+      for (const auto& x : *list)
+        if (!f(x))
+          return;
   }
 
   /// The same in the order of the keys, starting at `first`.
@@ -94,18 +93,19 @@ public:
   void set_capacity(const std::string& of, const config_capacity& x);
 
 private:
+  /// The list of a namespace, which no reader has. Unlocks `guard` while it makes a copy.
+  config_list& own_list(const std::string& namespace_id,
+                        std::unique_lock<std::shared_mutex>& guard);
+
   struct key_hash {
     std::size_t operator()(const config_key& x) const;
   };
-
-  /// Whether reading its range of `ordered_` is faster than scanning `dense_`. Needs the lock.
-  bool is_small(std::string_view namespace_id) const;
 
   mutable std::shared_mutex lock_;
   struct counted_entry {
     config_entry_ptr entry;
     std::uint64_t changes = 0;
-    /// In `dense_`.
+    /// In the list of its namespace.
     std::size_t place = 0;
   };
   std::unordered_map<config_key, counted_entry, key_hash> entries_;
@@ -119,9 +119,9 @@ private:
   };
   /// The rows of `entries_`.
   std::set<const row*, key_order> ordered_;
-  /// The same, mostly in the order of their memory. So a search doesn't wait for each of them.
-  std::vector<row*> dense_;
-  std::map<std::string, std::size_t> per_namespace_;
+  /// Their entries, mostly in the order of their memory. So a search doesn't wait for each of them.
+  /// No list is empty, and none changes while a reader has it.
+  std::map<std::string, std::shared_ptr<config_list>, std::less<>> per_namespace_;
   std::map<std::string, std::size_t> per_group_;
   std::map<std::string, config_capacity> capacities_;
   std::set<const row*, key_order> rollouts_;
@@ -130,7 +130,32 @@ private:
   std::array<std::uint64_t, 1024> group_versions_{};
 };
 
-/// Puts the `count` entries that were created first at the start, in that order.
-void sort_by_creation(std::vector<config_entry_ptr>& all, std::size_t count = SIZE_MAX);
+inline bool is_created_earlier(const config_entry& a, const config_entry& b) { return a.id < b.id; }
+
+void sort_by_creation(config_list& all);
+
+struct found_configs {
+  config_list first;
+  /// Includes the others.
+  std::size_t count = 0;
+};
+
+/// The first `limit` of the entries that `is_wanted` selects, sorted by `is_before`. Both get
+/// `const config_entry&`. Copies and sorts no other entries.
+template <class Filter, class Order>
+found_configs first_configs(const config_list& all, Filter is_wanted, Order is_before,
+                            std::size_t limit = SIZE_MAX) {
+  std::vector<const config_entry_ptr*> found;
+  for (const auto& x : all)
+    if (is_wanted(*x))
+      found.push_back(&x);
+  auto end = found.begin() + static_cast<std::ptrdiff_t>(std::min(limit, found.size()));
+  std::partial_sort(found.begin(), end, found.end(),
+                    [&](auto* a, auto* b) { return is_before(**a, **b); });
+  found_configs result{{}, found.size()};
+  for (auto i = found.begin(); i != end; ++i)
+    result.first.push_back(**i);
+  return result;
+}
 
 } // namespace nacre

@@ -31,9 +31,11 @@ struct page_number {
 page_number required_page(const http_call& c);
 
 /// Answers with one page of `rows`. `write(out, row)` adds a row as JSON.
+/// @param count of all rows. Those after the page may be missing in `rows`
 template <class Row, class Write>
-reply page_reply(const http_call& c, page_number page, const std::vector<Row>& rows, Write write) {
-  auto total = static_cast<std::int64_t>(rows.size());
+reply page_reply(const http_call& c, page_number page, const std::vector<Row>& rows,
+                 std::size_t count, Write write) {
+  auto total = static_cast<std::int64_t>(count);
   json_writer out;
   out.begin_object()
     .field("totalCount", total)
@@ -45,6 +47,11 @@ reply page_reply(const http_call& c, page_number page, const std::vector<Row>& r
     write(out, row);
   out.end_array().end_object();
   return c.value(out);
+}
+
+template <class Row, class Write>
+reply page_reply(const http_call& c, page_number page, const std::vector<Row>& rows, Write write) {
+  return page_reply(c, page, rows, rows.size(), write);
 }
 
 } // namespace nacre

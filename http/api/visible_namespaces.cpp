@@ -40,7 +40,7 @@ visible_content content_for(const node_context& node, const read_rights& rights,
   } else {
     auto all = node.configs.table.unsorted(namespace_id);
     result.configs = static_cast<std::size_t>(
-      std::count_if(all.begin(), all.end(), [&](auto& x) { return rights.may_read(x->key); }));
+      std::ranges::count_if(*all, [&](auto& x) { return rights.may_read(x->key); }));
   }
   result.is_visible = result.is_visible || result.services + result.configs > 0;
   return result;

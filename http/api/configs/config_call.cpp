@@ -118,7 +118,7 @@ std::vector<config_entry_ptr> entries_with_ids(const http_call& c, std::string_v
       c.refuse_number(id);
     wanted.insert(static_cast<std::uint64_t>(*number));
   }
-  auto found = c.context().configs.table.select({}, [&](auto& x) { return wanted.contains(x.id); });
+  auto found = c.context().configs.table.select([&](auto& x) { return wanted.contains(x.id); });
   sort_by_creation(found);
   if (action == access_action::write)
     for (auto& entry : found)

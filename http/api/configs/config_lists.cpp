@@ -47,14 +47,14 @@ const config_version& last_change(const config_entry& x) {
   return *last;
 }
 
-bool is_changed_later(const config_entry_ptr& a, const config_entry_ptr& b) {
-  auto at = last_change(*a).modified_ms;
-  auto other = last_change(*b).modified_ms;
-  return at != other ? at > other : a->key < b->key;
+bool is_changed_later(const config_entry& a, const config_entry& b) {
+  auto at = last_change(a).modified_ms;
+  auto other = last_change(b).modified_ms;
+  return at != other ? at > other : a.key < b.key;
 }
 
-bool has_smaller_name(const config_entry_ptr& a, const config_entry_ptr& b) {
-  return std::tie(a->key.data_id, a->key.group) < std::tie(b->key.data_id, b->key.group);
+bool has_smaller_name(const config_entry& a, const config_entry& b) {
+  return std::tie(a.key.data_id, a.key.group) < std::tie(b.key.data_id, b.key.group);
 }
 
 /// How the request wants the list to be sorted.
@@ -65,13 +65,22 @@ auto wanted_order(const http_call& c) {
   return sort == "name" ? has_smaller_name : is_changed_later;
 }
 
+/// Whether the configurations of the namespace need no check of their own.
+bool may_read_everything_in(const http_call& c, const std::string& namespace_id) {
+  return may_access(c, {namespace_id, {}, {}}, access_action::read)
+         && may_read_all_resources(c, namespace_id);
+}
+
 /// The configurations of the namespace that the caller may read, in no particular order.
-std::vector<config_entry_ptr> readable_configs(const http_call& c) {
-  auto space = all_in_namespace(c);
-  auto all = c.context().configs.table.unsorted(space.namespace_id);
-  if (!may_access(c, space, access_action::read) || !may_read_all_resources(c, space.namespace_id))
-    std::erase_if(all, [&](auto& x) { return !may_access(c, x->key, access_action::read); });
-  return all;
+std::shared_ptr<const config_list> readable_configs(const http_call& c) {
+  auto namespace_id = all_in_namespace(c).namespace_id;
+  auto all = c.context().configs.table.unsorted(namespace_id);
+  if (may_read_everything_in(c, namespace_id))
+    return all;
+  auto readable = std::make_shared<config_list>();
+  std::ranges::copy_if(*all, std::back_inserter(*readable),
+                       [&](auto& x) { return may_access(c, x->key, access_action::read); });
+  return readable;
 }
 
 void write_overview(json_writer& out, const config_entry& x,
@@ -119,17 +128,15 @@ std::optional<reply> list_with_lines(http_call& c) {
   json_writer out;
   out.begin_object()
     .field("namespaceId", all_in_namespace(c).namespace_id)
-    .field("total", all.size())
+    .field("total", all->size())
     .key("configs")
     .begin_array();
-  std::erase_if(all, [&](auto& x) { return !filter.matches(*x); });
-  auto end = std::min(all.size(), page.end());
-  std::partial_sort(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(end), all.end(),
-                    is_before);
-  for (std::size_t row = 0; row < end; ++row)
+  auto [first, count] =
+    first_configs(*all, [&](auto& x) { return filter.matches(x); }, is_before, page.end());
+  for (std::size_t row = 0; row < first.size(); ++row)
     if (page.contain(row))
-      write_overview(out, *all[row], filter.line_in(*all[row]));
-  out.end_array().field("found", all.size()).end_object();
+      write_overview(out, *first[row], filter.line_in(*first[row]));
+  out.end_array().field("found", count).end_object();
   return json_reply(out.take());
 }
 
@@ -137,12 +144,14 @@ std::optional<reply> list_with_lines(http_call& c) {
 std::optional<reply> export_listed(http_call& c) {
   config_filter filter(c);
   auto ids = c.optional("ids");
-  auto all = ids.empty() ? readable_configs(c) : entries_with_ids(c, ids, access_action::read);
-  auto namespace_id = all_in_namespace(c).namespace_id;
-  std::erase_if(
-    all, [&](auto& x) { return x->key.namespace_id != namespace_id || !filter.matches(*x); });
-  sort_by_creation(all);
-  return archive_reply(c, all, archive_format::v2);
+  auto all = ids.empty()
+               ? readable_configs(c)
+               : std::make_shared<const config_list>(entries_with_ids(c, ids, access_action::read));
+  auto is_wanted = [&, namespace_id = all_in_namespace(c).namespace_id](const config_entry& x) {
+    return x.key.namespace_id == namespace_id && filter.matches(x);
+  };
+  return archive_reply(c, first_configs(*all, is_wanted, is_created_earlier).first,
+                       archive_format::v2);
 }
 
 // --- who listens ---

@@ -24,7 +24,7 @@ bool has_any(std::string_view text, std::string_view wanted) {
 
 } // namespace
 
-std::vector<config_entry_ptr> find_configs(const http_call& c, std::size_t sorted) {
+found_configs find_configs(const http_call& c, std::size_t limit) {
   ++c.context().configs.searches;
   auto mode = c.optional("search");
   // Only an explicit search for patterns may contain a `*`.
@@ -38,32 +38,25 @@ std::vector<config_entry_ptr> find_configs(const http_call& c, std::size_t sorte
   auto types = c.search_text(c.first_of({"types", "type"}, ""));
   auto content = c.search_text(c.first_of({"config_detail", "configDetail"}, ""),
                                http_call::searched_content_bytes_max);
-  auto is_wanted = [&](const config_entry& entry) {
+  auto space = named_config(c).namespace_id;
+  auto is_wanted = [&, reads_all = may_read_all_resources(c, space)](const config_entry& entry) {
     auto& x = entry.formal;
     return x && matches(entry.key.data_id, data_id, has_patterns)
            && matches(entry.key.group, group, has_patterns)
            && (app.empty() || matches(x.detail("appName"), app, has_patterns))
            && (tags.empty() || has_any(x.detail("config_tags"), tags))
-           && (types.empty() || has_any(x.type(), types));
+           && (types.empty() || has_any(x.type(), types))
+           && (reads_all || !lacks_ai_permission(c, entry.key, access_action::read))
+           && (content.empty() || matches_wildcards(content_of(c, x), content));
   };
   auto& table = c.context().configs.table;
-  auto space = named_config(c).namespace_id;
   auto is_name = [&](std::string_view x) {
     return !x.empty() && !(has_patterns && x.find('*') != x.npos);
   };
-  std::vector<config_entry_ptr> found;
   if (!is_name(data_id) || !is_name(group))
-    found = table.unsorted(space);
-  else if (auto one = table.find({space, std::string(group), std::string(data_id)}))
-    found = {std::move(one)};
-  // Patterns and contents can be slow, so the table is not locked meanwhile.
-  std::erase_if(found, [&, reads_all = may_read_all_resources(c, space)](auto& entry) {
-    return !is_wanted(*entry)
-           || (!reads_all && lacks_ai_permission(c, entry->key, access_action::read))
-           || (!content.empty() && !matches_wildcards(content_of(c, entry->formal), content));
-  });
-  sort_by_creation(found, sorted);
-  return found;
+    return first_configs(*table.unsorted(space), is_wanted, is_created_earlier, limit);
+  auto one = table.find({space, std::string(group), std::string(data_id)});
+  return one && is_wanted(*one) ? found_configs{{one}, 1} : found_configs{};
 }
 
 } // namespace nacre

@@ -433,7 +433,7 @@ std::optional<reply> export_configs(http_call& c) {
   auto ids = c.speaks != dialect::result ? required_text(c, "ids") : std::string(c.optional("ids"));
   bool has_metadata = c.row->is_v3() || equals_ignore_case(c.optional("exportV2"), "true");
   return archive_reply(
-    c, is_blank(ids) ? find_configs(c) : entries_of_namespace(c, ids, access_action::read),
+    c, is_blank(ids) ? find_configs(c).first : entries_of_namespace(c, ids, access_action::read),
     has_metadata ? archive_format::v2 : archive_format::v1);
 }
 

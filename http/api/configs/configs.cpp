@@ -146,13 +146,13 @@ std::optional<reply> search_contents(http_call& c) {
   auto page = required_page(c);
   auto found = find_configs(c, rows_up_to(page));
   std::uint64_t bytes = 0;
-  for (auto& entry : page_of(found, page.number, page.size))
+  for (auto& entry : page_of(found.first, page.number, page.size))
     bytes += entry->formal.bytes;
   if (bytes > page_content_bytes_max)
     refuse_value(c, "the contents on this page have more than "
                       + std::to_string(page_content_bytes_max) + " bytes, use a smaller pageSize");
   c.speaks = dialect::text;
-  return page_reply(c, page, found, [&](json_writer& out, auto& entry) {
+  return page_reply(c, page, found.first, found.count, [&](json_writer& out, auto& entry) {
     out.begin_object();
     write_config(out, c, *entry, entry->formal);
     write_content(out, c, entry->formal);
@@ -163,7 +163,8 @@ std::optional<reply> search_contents(http_call& c) {
 std::optional<reply> list_configs(http_call& c) {
   page_number page{std::max(c.number("pageNo", 1), 1),
                    std::clamp(c.number("pageSize", 100), 1, page_size_max)};
-  return page_reply(c, page, find_configs(c, rows_up_to(page)), [&](json_writer& out, auto& entry) {
+  auto found = find_configs(c, rows_up_to(page));
+  return page_reply(c, page, found.first, found.count, [&](json_writer& out, auto& entry) {
     out.begin_object();
     write_config(out, c, *entry, entry->formal);
     out.field("createTime", entry->created_ms).field("modifyTime", entry->formal.modified_ms);

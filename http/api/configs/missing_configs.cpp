@@ -28,7 +28,7 @@ void explain(const missing_query& x) {
   for (auto& one : *x.found)
     stems.insert(config_stem(one.key.data_id));
   auto similar = x.node->configs.table.select(
-    {}, [&](const config_entry& entry) { return stems.contains(config_stem(entry.key.data_id)); });
+    [&](const config_entry& entry) { return stems.contains(config_stem(entry.key.data_id)); });
   sort_by_creation(similar);
   std::vector<config_key> existing;
   for (auto& entry : similar)

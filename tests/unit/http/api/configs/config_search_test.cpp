@@ -33,4 +33,18 @@ TEST_CASE("configurations can be searched by a part of their group") {
     == 400);
 }
 
+TEST_CASE("a page counts all matches, and lists them in the order of their creation") {
+  http_node node;
+  for (std::string name : {"x1", "x5", "other", "x4", "x2", "x3"})
+    node.done(post, "/nacos/v1/cs/configs?group=G&content=1&dataId=" + name);
+  node.done(del, "/nacos/v1/cs/configs?group=G&dataId=x1");
+  auto text =
+    node.done(get, "/nacos/v1/cs/configs?search=blur&dataId=x*&group=&pageNo=2&pageSize=1");
+  json_document page(text);
+  CHECK(page.root()["totalCount"].number() == 4);
+  CHECK(page.root()["pagesAvailable"].number() == 4);
+  REQUIRE(page.root()["pageItems"].size() == 1);
+  CHECK(page.root()["pageItems"].elements().at(0)["dataId"].text() == "x4");
+}
+
 TEST_SUITE_END();
