@@ -7,6 +7,7 @@
 #include "actors/connection_table.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
+#include "http/api/caller_rights.hpp"
 #include "http/api/configs/config_call.hpp"
 #include "http/api/configs/config_filter.hpp"
 #include "http/api/configs/config_transfer.hpp"
@@ -194,16 +195,42 @@ std::optional<reply> list_listened_by(http_call& c) {
 
 /// The formal versions of a configuration in two namespaces. Null if there is none.
 struct two_versions {
+  /// In either namespace.
+  const config_key* key = nullptr;
   const config_version* from = nullptr;
   const config_version* to = nullptr;
 
+  bool are_equal() const { return from && to && from->md5 == to->md5; }
   std::string_view state() const {
-    return !to ? "onlyFrom" : !from ? "onlyTo" : from->md5 == to->md5 ? "equal" : "differs";
+    return !to ? "onlyFrom" : !from ? "onlyTo" : are_equal() ? "equal" : "differs";
   }
 };
 
-/// By data id and group.
-using version_pairs = std::map<std::pair<std::string_view, std::string_view>, two_versions>;
+/// In no particular order.
+std::vector<two_versions> paired_by_name(const config_list& from, const config_list& to) {
+  std::vector<two_versions> pairs;
+  std::map<std::pair<std::string_view, std::string_view>, std::size_t> places;
+  for (const auto& x : to)
+    if (x->formal) {
+      places[{x->key.data_id, x->key.group}] = pairs.size();
+      pairs.push_back({&x->key, nullptr, &x->formal});
+    }
+  for (const auto& x : from) {
+    if (!x->formal)
+      continue;
+    if (auto known = places.find({x->key.data_id, x->key.group}); known != places.end())
+      pairs[known->second].from = &x->formal;
+    else
+      pairs.push_back({&x->key, &x->formal, nullptr});
+  }
+  return pairs;
+}
+
+bool is_listed_earlier(const two_versions& a, const two_versions& b) {
+  if (a.are_equal() != b.are_equal())
+    return b.are_equal();
+  return std::tie(a.key->data_id, a.key->group) < std::tie(b.key->data_id, b.key->group);
+}
 
 void write_side(json_writer& out, std::string_view name, const config_version* x) {
   if (x)
@@ -223,45 +250,39 @@ std::optional<reply> compare_namespaces(http_call& c) {
       refuse_parameter('\'' + name + "' is missing");
   auto from_id = normal_namespace(c.optional("from"));
   auto to_id = normal_namespace(c.optional("to"));
-  auto in_from = c.context().configs.table.all(from_id);
-  auto in_to = c.context().configs.table.all(to_id);
-  version_pairs pairs;
-  auto add = [&](auto& entries, const config_version* two_versions::* side) {
-    for (auto& x : entries)
-      if (x->formal)
-        pairs[{x->key.data_id, x->key.group}].*side = &x->formal;
-  };
-  add(in_from, &two_versions::from);
-  add(in_to, &two_versions::to);
-  std::erase_if(pairs, [&](auto& pair) {
-    auto& name = pair.first;
-    auto may_read = [&](const std::string& id) {
-      config_key key{id, std::string(std::get<1>(name)), std::string(std::get<0>(name))};
-      return may_access(c, key, access_action::read);
-    };
-    return !may_read(from_id) || !may_read(to_id);
-  });
+  auto in_from = c.context().configs.table.unsorted(from_id);
+  auto in_to = c.context().configs.table.unsorted(to_id);
+  auto pairs = paired_by_name(*in_from, *in_to);
+  for (const auto& id : {from_id, to_id})
+    if (!rights_of(c).has_permission_in(id))
+      pairs.clear();
+    else if (!may_read_everything_in(c, id))
+      std::erase_if(pairs, [&](auto& x) {
+        return !may_access(c, {id, x.key->group, x.key->data_id}, access_action::read);
+      });
   wanted_rows page(c, wanted_rows::limit_max);
+  auto end = std::min(pairs.size(), page.end());
+  std::ranges::partial_sort(pairs, pairs.begin() + static_cast<std::ptrdiff_t>(end),
+                            is_listed_earlier);
   json_writer out;
   out.begin_object().key("configs").begin_array();
-  std::size_t row = 0;
-  std::size_t differing = 0;
-  for (bool lists_equal : {false, true}) {
-    for (auto& [name, x] : pairs) {
-      if ((x.state() == "equal") != lists_equal || !page.contain(row++))
-        continue;
-      out.begin_object()
-        .field("groupName", name.second)
-        .field("dataId", name.first)
-        .field("type", (x.from ? x.from : x.to)->type())
-        .field("state", x.state());
-      write_side(out, "from", x.from);
-      write_side(out, "to", x.to);
-      out.end_object();
-    }
-    differing = lists_equal ? differing : row;
+  for (std::size_t row = 0; row < end; ++row) {
+    if (!page.contain(row))
+      continue;
+    auto& x = pairs[row];
+    out.begin_object()
+      .field("groupName", x.key->group)
+      .field("dataId", x.key->data_id)
+      .field("type", (x.from ? x.from : x.to)->type())
+      .field("state", x.state());
+    write_side(out, "from", x.from);
+    write_side(out, "to", x.to);
+    out.end_object();
   }
-  out.end_array().field("differing", differing).field("found", pairs.size()).end_object();
+  out.end_array()
+    .field("differing", std::ranges::count(pairs, false, &two_versions::are_equal))
+    .field("found", pairs.size())
+    .end_object();
   return json_reply(out.take());
 }
 

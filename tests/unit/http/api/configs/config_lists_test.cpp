@@ -195,6 +195,9 @@ TEST_CASE("users only see configurations that they may read") {
   CHECK(node.rows("list?sort=name", "", "ann") == "a");
   CHECK(node.counts("list", "ann") == "1 1");
   CHECK(node.rows("compare?from=public&to=test", "", "ann") == "a");
+  CHECK(node.rows("compare?from=test&to=public", "", "ann") == "a");
+  CHECK(node.read("compare?from=test&to=other", "ann")
+        == R"({"configs":[],"differing":0,"found":0})");
 }
 
 TEST_CASE("users only get the numbers of clients for what they may read") {
