@@ -181,8 +181,11 @@ bool is_java_letter(char32_t x) {
 }
 
 std::string folded_case(std::string_view text) {
-  std::string result;
-  for (auto x : code_points(text))
+  // Filters fold each name of a namespace, and decoding takes much longer than comparing.
+  const auto* end = std::ranges::find_if(text, [](unsigned char x) { return x >= 0x80; });
+  std::string result(text.begin(), end);
+  std::ranges::transform(result, result.begin(), ascii_lower);
+  for (auto x : code_points(text.substr(result.size())))
     append_code_point(result, small_letter_of(x));
   return result;
 }

@@ -120,6 +120,7 @@ TEST_CASE("trimming removes only ASCII white space, at both ends") {
 TEST_CASE("names in all scripts are folded as Unicode 14 does") {
   CHECK(folded_case("@AZ[ ÉQUIPE ×ß Āā İ ǅ ΣΩ ЯЁ ẞ Ａ 𐐀 研发")
         == "@az[ équipe ×ß āā i ǆ σω яё ß ａ 𐐨 研发");
+  CHECK(folded_case("Order-Service.YAML") == "order-service.yaml");
   // Both figures are those of `towlower` in the locale C.UTF-8 of glibc 2.36.
   std::size_t changed = 0;
   std::uint32_t checksum = 0;
