@@ -7,17 +7,22 @@ so that other programs on this machine disturb both.
 import argparse
 import os
 import statistics
+import time
 from collections.abc import Callable
 from contextlib import ExitStack
 from functools import partial
-from itertools import cycle
+from itertools import count, cycle
 
-from bench.grpc_load import Client, load, query, registrations
+from bench.grpc_load import Client, load, query, registration, registrations, subscription
 from bench.http_load import CONNECTIONS, Fleet, HttpLoad, check_lists
 from bench.pages import Pages
 from bench.server import ROOT, Cost, Server, running, stop_on_signals
+from tests.harness.grpc_wire import payload
+from tests.harness.program import raise_file_limit
 
 Loads = dict[str, Callable[[], int]]  # by case. Each returns the number of responses
+PUSHED_SERVICES = 10
+MERGE_WINDOW_S = 0.5
 
 
 def http_loads(server: Server, fleet: Fleet, seconds: int) -> Loads:
@@ -26,17 +31,46 @@ def http_loads(server: Server, fleet: Fleet, seconds: int) -> Loads:
     return {case: partial(load.run, seconds) for case, load in loads.items()}
 
 
-def grpc_loads(server: Server, fleet: Fleet, seconds: int) -> Loads:
+def providers_of(server: Server, fleet: Fleet) -> list[Client]:
+    """Registers all instances over gRPC. The first instance of each client has the client's number."""
     clients = [Client(server.port + 1000) for _ in range(CONNECTIONS)]
-    run = partial(load, server, clients, seconds=seconds)
-    run([registrations(fleet, i, CONNECTIONS) for i in range(CONNECTIONS)], seconds=600)
+    load(server, clients, [registrations(fleet, i, CONNECTIONS) for i in range(CONNECTIONS)], seconds=600)
+    return clients
+
+
+def grpc_loads(server: Server, fleet: Fleet, seconds: int) -> Loads:
+    run = partial(load, server, providers_of(server, fleet), seconds=seconds)
     changes = [cycle(registrations(fleet, i, CONNECTIONS, (3, 2))) for i in range(CONNECTIONS)]
     queries = [cycle([query(fleet, i) for i in range(fleet.services)])] * CONNECTIONS
+    checks = [cycle([payload("HealthCheckRequest", {})])] * CONNECTIONS
     return {"register": partial(run, changes), "query": partial(run, queries),
-            "query x4": partial(run, queries, in_progress=4)}
+            "query x4": partial(run, queries, in_progress=4), "health": partial(run, checks)}
 
 
-PARTS = {"http": http_loads, "grpc": grpc_loads}
+def push_loads(server: Server, fleet: Fleet, seconds: int) -> Loads:
+    """There are as many subscribers as services. Each of them subscribes to one of a few services."""
+    providers = providers_of(server, fleet)
+    subscribers = [Client(server.port + 1000) for _ in range(fleet.services)]
+    for i, client in enumerate(subscribers):
+        client.send([subscription(fleet, i % PUSHED_SERVICES)])
+        client.acknowledge(client.finish())
+    weights = count(1000)
+
+    def push() -> int:
+        changes = int(seconds / MERGE_WINDOW_S)
+        for _ in range(changes):
+            weight = next(weights)
+            load(server, providers, [iter([registration(fleet, i, weight)]) for i in range(PUSHED_SERVICES)], 600)
+            for client in subscribers:
+                client.await_push(b'"weight":%d' % weight)
+            time.sleep(MERGE_WINDOW_S)
+        return changes * len(subscribers)
+
+    push()  # also receives the pushes that follow the subscriptions
+    return {"list": push}
+
+
+PARTS = {"http": http_loads, "grpc": grpc_loads, "push": push_loads}
 
 
 def compare(part: str, programs: dict[str, str], others: list[Server], fleet: Fleet,
@@ -75,7 +109,7 @@ def running_server(text: str) -> Server:
 def main() -> None:
     parser = argparse.ArgumentParser(
         description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("parts", nargs="*", metavar="part", help="http or grpc (default: both)")
+    parser.add_argument("parts", nargs="*", metavar="part", help="http, grpc or push (default: all)")
     parser.add_argument("--nacre", default=os.environ.get("NACRE", ROOT / "build/release/nacre"),
                         help="the program (default: $NACRE, or the release build)")
     parser.add_argument("--before", default=os.environ.get("BEFORE"),
@@ -92,6 +126,7 @@ def main() -> None:
     if unknown := set(options.parts) - set(PARTS):
         parser.error(f"no such part: {', '.join(unknown)}")
     stop_on_signals()
+    raise_file_limit()
     programs = {"nacre": options.nacre} | ({"before": options.before} if options.before else {})
     print(f"{'per request:':23} {'CPU µs':>8} {'waits':>8} {'interr.':>8} {'per second':>10}"
           "  CPU time of nacre / this server")

@@ -74,6 +74,13 @@ class Client:
         for number in re.findall(rb'"requestId":"(\d+)"', data):
             self.answer("NotifySubscriberResponse", {"resultCode": 200, "requestId": number.decode()})
 
+    def await_push(self, text: bytes) -> None:
+        """Answers all pushes, until one of them contains this text."""
+        data = b""
+        while text not in data:
+            data = self.receive()
+            self.acknowledge(data)
+
     def ask(self, kind: str, body: dict[str, object]) -> bytes:
         """Returns what arrives until the call is complete."""
         self.send([payload(kind, body)])
