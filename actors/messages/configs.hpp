@@ -116,6 +116,8 @@ struct list_listened_configs {
 /// `answer`.
 struct list_awaited_configs {
   std::shared_ptr<std::vector<missing_config>> found;
+  /// Empty for all. In other namespaces, configurations may be left out if `has_any` is true.
+  std::vector<std::string> namespaces;
   std::function<bool(const config_key&)> may_read;
   ticket_ptr answer;
 };

@@ -1,5 +1,6 @@
 // /nacre/admin/configs/missing: the configurations that clients wait for, with the likely cause.
 #include <algorithm>
+#include <set>
 #include <unordered_set>
 
 #include "actors/base/joined_tickets.hpp"
@@ -23,20 +24,41 @@ struct missing_query {
     std::make_shared<std::vector<missing_config>>();
 };
 
+/// The namespace of the query, and its name, which clients may have in place of the id.
+std::vector<std::string> asked_namespaces(const missing_query& x) {
+  if (x.namespace_id.empty())
+    return {};
+  auto record = x.node->naming.metadata.find_namespace(x.namespace_id);
+  if (!record || record->name == x.namespace_id)
+    return {x.namespace_id};
+  return {x.namespace_id, record->name};
+}
+
 void explain(const missing_query& x) {
-  std::unordered_set<std::string_view> stems;
-  for (auto& one : *x.found)
-    stems.insert(config_stem(one.key.data_id));
-  auto similar = x.node->configs.table.select(
-    [&](const config_entry& entry) { return stems.contains(config_stem(entry.key.data_id)); });
-  sort_by_creation(similar);
-  std::vector<config_key> existing;
-  for (auto& entry : similar)
-    if (x.may_read(entry->key))
-      existing.push_back(entry->key);
   std::map<std::string, std::string> ids;
   for (auto& record : x.node->naming.metadata.namespaces())
     ids.try_emplace(record.name, record.id);
+  std::unordered_set<std::string_view> stems;
+  std::set<std::string> namespaces;
+  for (auto& one : *x.found) {
+    stems.insert(config_stem(one.key.data_id));
+    namespaces.insert(one.key.namespace_id);
+    if (auto id = ids.find(one.key.namespace_id); id != ids.end())
+      namespaces.insert(id->second);
+  }
+  auto& table = x.node->configs.table;
+  if (!std::ranges::all_of(*x.found, &missing_config::has_any))
+    for (auto& id : table.namespaces())
+      namespaces.insert(id);
+  config_list similar;
+  for (const auto& id : namespaces)
+    std::ranges::copy_if(*table.unsorted(id), std::back_inserter(similar), [&](auto& entry) {
+      return stems.contains(config_stem(entry->key.data_id)) && x.may_read(entry->key);
+    });
+  sort_by_creation(similar);
+  std::vector<config_key> existing;
+  for (auto& entry : similar)
+    existing.push_back(entry->key);
   explain_missing(*x.found, existing, ids);
 }
 
@@ -86,7 +108,8 @@ std::optional<reply> list_missing(http_call& c) {
       complete(answer, std::move(taken));
   };
   caf::anon_send(c.context().configs.listeners.get(),
-                 list_awaited_configs{query.found, query.may_read, ticket_for(std::move(at_end))});
+                 list_awaited_configs{query.found, asked_namespaces(query), query.may_read,
+                                      ticket_for(std::move(at_end))});
   return std::nullopt;
 }
 

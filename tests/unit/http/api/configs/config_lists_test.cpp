@@ -1,3 +1,4 @@
+#include "actors/connections/connection_client.hpp"
 #include "import/config_zip.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/text/json_reader.hpp"
@@ -7,6 +8,7 @@
 
 #include <doctest/doctest.h>
 
+#include <array>
 #include <string>
 
 TEST_SUITE_BEGIN("configuration lists");
@@ -76,6 +78,35 @@ struct node_with_configs : http_node {
     settle();
     return answer;
   }
+};
+
+/// A gRPC client that listens to configurations.
+struct listening_client {
+  struct silent_link final : connection_link {
+    bool send(server_request) override { return true; }
+    void close(std::string_view) override {}
+  };
+
+  listening_client(http_node& of, std::string id, const std::vector<config_key>& keys) : node(of) {
+    connection_info info;
+    info.id = std::move(id);
+    client =
+      std::make_shared<connection>(std::move(info), std::make_shared<silent_link>(), node.now());
+    REQUIRE(open_connection(node.sys, node.context, client)
+            == connection_table::admission::admitted);
+    pending_write answer;
+    for (const auto& key : keys)
+      caf::anon_send(node.context->configs.listeners.get(),
+                     listen_to_configs{client, true, {}, {{key, "", ""}}, answer.ticket()});
+    node.settle();
+  }
+  ~listening_client() {
+    end_connection(client, change_reason::connection_closed);
+    node.settle();
+  }
+
+  http_node& node;
+  connection_ptr client;
 };
 
 /// `ann` may read the group `G` of two namespaces, and the group `H` of only one.
@@ -242,6 +273,25 @@ TEST_CASE("the list and its export have the filters of Nacos' console") {
   auto& exported = std::get<config_archive_contents>(archive).configs;
   REQUIRE(exported.size() == 1);
   CHECK(exported[0].data_id == "order.txt");
+}
+
+TEST_CASE("the missing configurations of a namespace include those that are meant in it") {
+  node_with_configs node;
+  node.done(http_method::post, "/nacos/v3/admin/core/namespace?namespaceId=n1&namespaceName=shop");
+  for (std::string name : {"app.yaml", "db", "mail"})
+    node.publish("tenant=n1&group=G&content=1&dataId=" + name);
+  node.publish("tenant=n2&group=G&content=1&dataId=own");
+  const config_key own{"n2", "G", "own"};
+  listening_client wrong_extension(node, "1", {{"n1", "G", "app.json"}, {"n1", "G", "db"}});
+  listening_client wrong_id(node, "2", {{"shop", "G", "db"}, own});
+  listening_client wrong_namespace(node, "3", {{"public", "G", "mail"}});
+  listening_client satisfied(node, "4", {{"n2", "G", "mail"}, {"public", "G", "db"}, own});
+  auto polls = std::array{node.poll("mail"), node.poll("db")};
+  const std::string in_n1 = "app.json=extension mail=namespace db=namespace-name";
+  CHECK(node.rows("missing?namespaceId=n1", "cause") == in_n1);
+  CHECK(node.rows("missing?namespaceId=n1", "clients") == "app.json=1 mail=2 db=1");
+  CHECK(node.rows("missing?namespaceId=n2", "cause") == "mail");
+  CHECK(node.rows("missing", "cause") == in_n1 + " mail db");
 }
 
 TEST_SUITE_END();
