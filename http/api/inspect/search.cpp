@@ -72,6 +72,10 @@ private:
     return only_namespace_.empty() || namespace_id == only_namespace_;
   }
 
+  bool is_searched(std::string_view namespace_id) const {
+    return is_wanted(namespace_id) && has_room(is_equal) && rights_.has_permission_in(namespace_id);
+  }
+
   bool has_room(match_rank rank) const {
     return rank != is_no_match && (*kind_)[rank].size() < limit_;
   }
@@ -100,7 +104,7 @@ private:
     kind_ = &kinds_[0];
     auto& directory = node_.naming.directory;
     for (auto& id : directory.namespaces())
-      if (is_wanted(id) && has_room(is_equal))
+      if (is_searched(id))
         directory.for_each_listed({id, "", ""}, [&](const service_ref& key) {
           if (auto rank = rank_of(key->name, name_);
               has_room(rank) && rights_.may_read(key->view()))
@@ -109,22 +113,27 @@ private:
         });
   }
 
+  void add_config(match_rank rank, const config_entry_ptr& x) {
+    add(rank, [x](json_writer& out) {
+      out.field("kind", "configuration")
+        .field("namespaceId", x->key.namespace_id)
+        .field("groupName", x->key.group)
+        .field("dataId", x->key.data_id)
+        .field("type", x->formal.type());
+    });
+  }
+
   void find_configs() {
     kind_ = &kinds_[1];
-    node_.configs.table.for_each([&](const config_entry_ptr& x) {
-      auto rank = rank_of(x->key.data_id, name_);
-      if (!has_room(rank) || !x->formal || !is_wanted(x->key.namespace_id)
-          || !rights_.may_read(x->key))
-        return true;
-      add(rank, [x](json_writer& out) {
-        out.field("kind", "configuration")
-          .field("namespaceId", x->key.namespace_id)
-          .field("groupName", x->key.group)
-          .field("dataId", x->key.data_id)
-          .field("type", x->formal.type());
-      });
-      return has_room(is_equal);
-    });
+    for (auto& id : node_.configs.table.namespaces()) {
+      if (!is_searched(id))
+        continue;
+      auto all = node_.configs.table.unsorted(id);
+      for (const auto& x : *all)
+        if (auto rank = rank_of(x->key.data_id, name_);
+            has_room(rank) && x->formal && rights_.may_read(x->key))
+          add_config(rank, x);
+    }
   }
 
   /// The services that have an instance at an address.

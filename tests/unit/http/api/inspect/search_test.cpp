@@ -149,6 +149,9 @@ TEST_CASE("callers find only what they may read") {
   CHECK(found_by("bob", "shop").empty());
   CHECK(found_by("bob", "10.0.").empty());
   CHECK(found_by("bob", "public").empty());
+  node.ask_as("nacos", post, "/nacos/v1/cs/configs?tenant=n1&group=G&content=x&dataId=shop.json");
+  CHECK(found_by("bob", "shop") == "configuration:shop.json");
+  CHECK(found_by("nacos", "shop&namespaceId=n1") == "configuration:shop.json");
 }
 
 TEST_CASE("a search needs a text") {
