@@ -17,8 +17,8 @@ namespace {
 struct client_record {
   client_id id;
   steady_time renewed = never;
-  std::vector<std::pair<service_ref, publication_ptr>> publications;
-  std::vector<std::pair<service_ref, subscriber_ptr>> subscriptions;
+  std::vector<std::pair<service_ref, publication_ptr>> publications{};
+  std::vector<std::pair<service_ref, subscriber_ptr>> subscriptions{};
 };
 
 template <class F>
@@ -93,9 +93,10 @@ std::pair<std::string_view, std::string_view> address_in(std::string_view id) {
 }
 
 std::optional<reply> show_client(http_call& c) {
-  auto client = find_client(c);
+  auto connected = c.context().connections.table.find(c.text("clientId"));
+  auto client =
+    connected ? client_record{{connected->info.id, 0, client_kind::connection}} : find_client(c);
   auto& id = client.id;
-  auto connected = c.context().connections.table.find(id.ip);
   // This node knows only the id of a connection that another node holds.
   bool is_remote = !connected && id.kind == client_kind::remote_connection;
   std::string_view ip = id.ip;

@@ -161,4 +161,13 @@ TEST_CASE("the paths of core/ops show ids and change log levels") {
   CHECK(x.put("/nacos/v3/admin/core/cluster/lookup").status == 501);
 }
 
+TEST_CASE("Nacos' API shows a connected client, also one without services") {
+  connected_node node;
+  node.connect("10.0.0.1", "shop");
+  auto text = node.done(http_method::get, "/nacos/v3/admin/ns/client?clientId=0");
+  CHECK(text.contains(R"({"clientId":"0","ephemeral":true,)"));
+  CHECK(text.contains(R"("clientType":"connection","connectType":"GRPC","appName":"shop")"));
+  CHECK(node.get("/nacos/v3/admin/ns/client?clientId=1").status == 404);
+}
+
 TEST_SUITE_END();
