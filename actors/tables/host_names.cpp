@@ -51,11 +51,18 @@ bool host_names::is_shared(const namesakes& all) {
   return std::count_if(all.begin(), all.end(), [](auto& x) { return x.second; }) > 1;
 }
 
+std::unique_lock<std::shared_mutex> host_names::lock_for_change() {
+  std::unique_lock guard(lock_);
+  for (auto& x : is_unambiguous_)
+    x = false;
+  return guard;
+}
+
 void host_names::set(const service_ref& service, bool has_instances) {
   auto name = shows(service->namespace_id) ? host_name_of(service->view()) : std::nullopt;
   if (!name)
     return;
-  std::unique_lock guard(lock_);
+  auto guard = lock_for_change();
   auto key = name_key(*name);
   auto& all = services_[key];
   shared_count_ -= is_shared(all) ? 1 : 0;
@@ -75,14 +82,14 @@ void host_names::set(const service_ref& service, bool has_instances) {
 
 void host_names::await(const service_ref& service) {
   auto name = shows(service->namespace_id) ? host_name_of(service->view()) : std::nullopt;
-  std::unique_lock guard(lock_);
+  auto guard = lock_for_change();
   if (name)
     awaited_[name_key(*name)][service] = true;
 }
 
 void host_names::stop_awaiting() {
   name_map old; // freed outside the lock
-  std::unique_lock guard(lock_);
+  auto guard = lock_for_change();
   old.swap(awaited_);
 }
 
@@ -90,7 +97,7 @@ void host_names::remove(const service_key_view& service) {
   auto name = host_name_of(service);
   if (!name)
     return;
-  std::unique_lock guard(lock_);
+  auto guard = lock_for_change();
   auto found = services_.find(name_key(*name));
   if (found == services_.end())
     return;
@@ -247,6 +254,9 @@ std::vector<ambiguous_name> host_names::ambiguous_names(std::size_t max, bool wi
   // Without dots in its name or group, a service has ambiguous names only if its whole group has.
   std::string_view clear_group;
   std::shared_lock guard(lock_);
+  auto& is_unambiguous = is_unambiguous_[with_srv ? 1 : 0];
+  if (max == 0 || is_unambiguous)
+    return all;
   for (auto i = services_.begin(); i != services_.end() && all.size() < max; ++i) {
     std::string_view key = i->first;
     bool is_plain = std::count(key.begin(), key.end(), '.') == 2;
@@ -262,6 +272,7 @@ std::vector<ambiguous_name> host_names::ambiguous_names(std::size_t max, bool wi
       clear_group = group;
     }
   }
+  is_unambiguous = all.empty();
   return all;
 }
 

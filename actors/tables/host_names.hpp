@@ -1,7 +1,10 @@
 #pragma once
 
+#include <array>
+#include <atomic>
 #include <functional>
 #include <map>
+#include <mutex>
 #include <set>
 #include <shared_mutex>
 #include <string>
@@ -99,6 +102,8 @@ private:
 
   static bool is_shared(const namesakes& all);
 
+  std::unique_lock<std::shared_mutex> lock_for_change();
+
   // These need the lock.
   bool is_full_key(std::string_view key) const;
   bool has_key_below(std::string_view key) const;
@@ -121,6 +126,9 @@ private:
   name_map services_;
   name_map awaited_;
   std::size_t shared_count_ = 0;
+  /// Whether a search has found no ambiguous name since the last change, without and with SRV
+  /// names. Every page of the console asks for them.
+  mutable std::array<std::atomic<bool>, 2> is_unambiguous_{};
 };
 
 } // namespace nacre

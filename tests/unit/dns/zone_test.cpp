@@ -171,6 +171,7 @@ TEST_CASE("a short name with two running services gets no answer, and the status
     CHECK(node.look_up(name, type_srv) == "SERVFAIL");
     auto text = name + " gets no answer, because it could mean shop.sales.public or ";
     CHECK(reports("status", text));
+    CHECK(reports("status", "host-name-ambiguous")); // also without a change in between
     CHECK(reports("why?service=sales@@shop", text));
     CHECK(node.look_up("shop.sales.public.nacos") == (round == 0 ? "10.0.0.1" : "10.0.0.2"));
     node.done(http_method::del, "/nacos/v1/ns/instance?port=80&ip=10.0.0.1&serviceName=" + first);
