@@ -9,6 +9,7 @@
 
 #include <sys/stat.h>
 
+#include "protocol/configs/content_search.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/json_writer.hpp"
 #include "protocol/text/text.hpp"
@@ -120,9 +121,19 @@ bool has_text(const json_value& x, std::string_view text) {
          || std::ranges::any_of(x.members(), [&](auto& one) { return has_text(one.second, text); });
 }
 
+/// The start of a text that a line must contain for `has_text`. Other characters may be escaped in
+/// the line, and a colon may stand between two of its values.
+std::string_view literal_start(std::string_view text) {
+  const auto* end = std::ranges::find_if(
+    text, [](unsigned char x) { return x < ' ' || x > '~' || x == '"' || x == '\\' || x == ':'; });
+  return {text.begin(), end};
+}
+
 class search {
 public:
   explicit search(const audit_search& wanted) : wanted_(wanted) {
+    for (const auto& text : wanted.texts)
+      starts_.emplace_back(literal_start(text));
     out_.begin_object().key("entries").begin_array();
   }
 
@@ -139,6 +150,8 @@ public:
       continue_to_ = at_ms;
       return false;
     }
+    if (!starts_.empty() && std::ranges::none_of(starts_, [&](auto& x) { return x.is_in(line); }))
+      return true;
     // A line is cut off if the disk was full or the machine stopped.
     if (json_document document(line); document.root() && matches(document.root(), wanted_)) {
       out_.raw(line);
@@ -156,6 +169,8 @@ public:
 
 private:
   const audit_search& wanted_;
+  /// Searching for these is much faster than parsing a line.
+  std::vector<content_search> starts_;
   json_writer out_;
   std::size_t found_ = 0;
   std::size_t searched_ = 0;

@@ -124,6 +124,24 @@ TEST_CASE("searches combine their filters, and can continue where they stopped")
   CHECK(next.to_ms == 0);
 }
 
+TEST_CASE("a search finds texts that the file has in another form") {
+  fixture x;
+  auto instance = [](std::string_view name) -> std::optional<std::string> {
+    return name == "ip" ? "10.0.0.2" : name == "port" ? "8080" : std::optional<std::string>();
+  };
+  x.log->add(audit_text({.address = "10.0.0.1"}, "PUT /a", instance), audit_result::ok, {});
+  x.add("", "PUT /b", audit_result::failed, "The \"Shop\"\tC:\\data 研发");
+  auto found = [&](std::vector<std::string> texts) {
+    audit_search wanted;
+    wanted.texts = std::move(texts);
+    return x.actions(wanted);
+  };
+  CHECK(found({"10.0.0.2:8080"}) == "PUT /a ");
+  for (const auto* text : {"the \"shop", "\"\t", "\\data", "a 研发", "put /B"})
+    CHECK_MESSAGE(found({"nowhere", text}) == "PUT /b ", text);
+  CHECK(found({"10.0.0.2:80800", "action"}).empty());
+}
+
 TEST_CASE("full files are replaced, and searches read all that are left") {
   fixture x({.file_bytes_max = 4'096, .files_max = 3});
   constexpr int count = 1'000;
