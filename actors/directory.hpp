@@ -105,18 +105,28 @@ public:
     }
   }
 
-  /// The matching views, in no particular order. Much faster than `for_each`.
+  /// Calls `f(const service_view_ptr&)` for each view. Much faster than `for_each`, but `f` runs
+  /// under a lock.
+  template <class F>
+  void for_each_view(F f) const {
+    for (const auto& part : stripes_) {
+      std::shared_lock guard(part.lock);
+      for (const auto& [key, x] : part.services)
+        if (x.view)
+          f(x.view);
+    }
+  }
+
+  /// The matching views, in no particular order.
   /// @param is_wanted runs under a lock
   template <class Filter>
   std::vector<service_view_ptr> views_if(Filter is_wanted) const {
     std::vector<service_view_ptr> result;
     result.reserve(size_);
-    for (auto& part : stripes_) {
-      std::shared_lock guard(part.lock);
-      for (auto& [key, x] : part.services)
-        if (x.view && is_wanted(*x.view))
-          result.push_back(x.view);
-    }
+    for_each_view([&](const service_view_ptr& view) {
+      if (is_wanted(*view))
+        result.push_back(view);
+    });
     return result;
   }
 

@@ -1,4 +1,6 @@
 // /nacre/admin/limits: each limit of the node, its current use and its largest user.
+#include <utility>
+
 #include "actors/limit_figures.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"
@@ -62,17 +64,21 @@ struct largest_services {
 
 largest_services find_largest(const node_context& node, const read_rights& rights) {
   largest_services x;
-  node.naming.directory.for_each([&](const service_ref& service, const service_actor&,
-                                     const service_view_ptr& view) {
-    if (!view || !rights.may_read(service->view()))
-      return;
-    x.instances.consider(service->full_name(), static_cast<std::int64_t>(view->instances));
-    x.subscribers.consider(service->full_name(),
-                           static_cast<std::int64_t>(view->subscribers.size()));
+  std::vector<service_ref> with_stored;
+  node.naming.directory.for_each_view([&](const service_view_ptr& view) {
+    auto consider = [&](top_user& top, std::size_t use) {
+      if (std::cmp_greater(use, top.use) && rights.may_read(view->key->view()))
+        top = {view->key->full_name(), static_cast<std::int64_t>(use)};
+    };
+    consider(x.instances, view->instances);
+    consider(x.subscribers, view->subscribers.size());
     if (view->metadata || view->overrides)
+      with_stored.push_back(view->key);
+  });
+  for (const auto& service : with_stored)
+    if (rights.may_read(service->view()))
       x.stored.consider(service->full_name(),
                         static_cast<std::int64_t>(node.naming.metadata.bytes_of(service->view())));
-  });
   return x;
 }
 
