@@ -375,6 +375,15 @@ std::string attachment_name() {
   return "nacos_config_export_" + utc_text(std::time(nullptr), "%Y%m%d%H%M%S") + ".zip";
 }
 
+/// People don't expect some of them in an export, such as the versions of skills.
+std::string largest_group(const config_list& all) {
+  std::map<std::string_view, std::uint64_t> bytes;
+  for (const auto& x : all)
+    bytes[x->key.group] += x->formal.bytes;
+  auto [name, sum] = *std::ranges::max_element(bytes, {}, [](auto& x) { return x.second; });
+  return std::string(name) + " with " + std::to_string(sum) + " bytes";
+}
+
 } // namespace
 
 transfer_memory reserve_transfer(const http_call& c, std::size_t configs, std::size_t bytes) {
@@ -415,7 +424,8 @@ reply archive_reply(const http_call& c, const std::vector<config_entry_ptr>& fou
     bytes += x.bytes;
     if (bytes > export_bytes_max)
       refuse_value(c, "the contents have more than " + std::to_string(export_bytes_max)
-                        + " bytes, please select fewer configurations");
+                        + " bytes, please select fewer configurations. The largest group is "
+                        + largest_group(found));
     auto details = x.details;
     details.try_emplace("appName"); // Nacos always writes these two
     details.try_emplace("type", x.type());

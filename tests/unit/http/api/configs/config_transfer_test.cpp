@@ -340,4 +340,20 @@ TEST_CASE("a preview changes nothing, and its digest protects what has changed s
   CHECK(node.content("new") == "1");
 }
 
+TEST_CASE("an export that is too large names its largest group") {
+  http_node node;
+  std::uint64_t id = 0;
+  for (auto [group, bytes] :
+       {std::pair("orders", 70'000'000U), {"versions", 40'000'000}, {"versions", 40'000'000}}) {
+    auto x = std::make_shared<config_entry>();
+    x->id = x->formal.number = ++id;
+    x->key = {"public", group, std::to_string(id)};
+    x->formal.bytes = bytes;
+    node.context->configs.table.set(x->key, x);
+  }
+  auto answer = node.get("/nacre/admin/configs/export");
+  CHECK(answer.status == 400);
+  CHECK(body_of(answer).contains("The largest group is versions with 80000000 bytes"));
+}
+
 TEST_SUITE_END();
