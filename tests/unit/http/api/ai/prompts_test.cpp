@@ -1,5 +1,6 @@
 #include <doctest/doctest.h>
 
+#include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
 #include "tests/kit/http_api.hpp"
 
@@ -38,6 +39,43 @@ TEST_CASE("each prompt that is accepted can be read") {
                      + "&variables=" + url_encoded(variables));
     CHECK(node.get(client).status == 200);
   }
+}
+
+TEST_CASE("a list is complete and current if its prompts exceed the cache") {
+  test::http_node node;
+  constexpr std::size_t prompts = 12, versions = 200;
+  auto store = [&](std::size_t number, std::size_t time_ms) {
+    ai::resource x{.name = 'p' + std::to_string(number),
+                   .updated_ms = static_cast<std::int64_t>(time_ms)};
+    for (std::size_t i = 0; i < versions; ++i)
+      x.versions.push_back({.version = "1.0." + std::to_string(i),
+                            .state = ai::version_state::online,
+                            .description = std::string(
+                              config_part::ai_cache_bytes_max / versions / (prompts - 1), 'a')});
+    configs::publish change;
+    change.key = ai::resource_name(ai::resource_kind::prompt, "public", x.name).key();
+    change.content = ai::json_of(x);
+    auto write = test::request_change(*node.context, replicated::change_config{std::move(change)});
+    node.settle();
+    REQUIRE(write.code() == ec::none);
+  };
+  auto page = [&](int number) {
+    auto text =
+      node.done(get, "/nacos/v3/admin/ai/prompt/list?pageSize=5&pageNo=" + std::to_string(number));
+    json_document answer(text);
+    CHECK(answer.root()["data"]["totalCount"].integer() == prompts);
+    std::string names;
+    for (auto& x : answer.root()["data"]["pageItems"].elements())
+      names += x["promptKey"].text() + '=' + x["onlineCnt"].scalar_text().value_or("") + ' ';
+    return names;
+  };
+  for (std::size_t i = 0; i < prompts; ++i)
+    store(i, i + 1);
+  CHECK(page(1) == "p11=200 p10=200 p9=200 p8=200 p7=200 ");
+  CHECK(page(3) == "p1=200 p0=200 ");
+  store(0, prompts + 1);
+  CHECK(page(1) == "p0=200 p11=200 p10=200 p9=200 p8=200 ");
+  CHECK(page(3) == "p2=200 p1=200 ");
 }
 
 TEST_SUITE_END();
