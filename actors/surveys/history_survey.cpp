@@ -43,17 +43,17 @@ using history_survey = node_survey<history_answer, std::vector<history_row>>;
 std::vector<history_row> history_here(const node_context& context, const history_filter& wanted) {
   auto& history = context.naming.history;
   std::vector<history_row> rows;
-  auto is_wanted = [&](const service_ref& service, const change_event& x) {
-    return (wanted.namespace_id.empty() || service->namespace_id == wanted.namespace_id)
-           && is_about(instances_of(x), wanted.address);
-  };
   if (wanted.service.empty()) {
+    auto is_wanted = [&](const service_ref& service, const history_book::stored_event& x) {
+      return (wanted.namespace_id.empty() || service->namespace_id == wanted.namespace_id)
+             && is_about(instances_of(x.event()), wanted.address);
+    };
     for (auto& [service, x] : history.find(is_wanted))
       rows.push_back(row_of(service, x));
   } else {
     auto service = make_service_ref({wanted.namespace_id, wanted.group, wanted.service});
     for (auto& x : history.events(service->view()))
-      if (is_wanted(service, x))
+      if (is_about(instances_of(x), wanted.address))
         rows.push_back(row_of(service, x));
   }
   // Changes of the same millisecond must stay in the order in which they happened.

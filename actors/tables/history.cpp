@@ -84,7 +84,7 @@ history_book::stored_event::stored_event(change_event x)
     details(x.about.empty() ? std::move(x.by) : shared_text(x.by.str() + '\n' + x.about)) {}
 
 change_event history_book::stored_event::event() const {
-  change_event x{wall_time(milliseconds(at_ms)), who, details, static_cast<change_kind>(what),
+  change_event x{wall_time(milliseconds(at_ms)), who, details, kind(),
                  static_cast<change_reason>(why)};
   std::string_view text = details;
   if (auto end = text.find('\n'); end != text.npos) {
@@ -206,7 +206,7 @@ history_book::find(const event_filter& is_wanted) const {
     services.assign(services_.begin(), services_.end());
   }
   std::vector<std::pair<service_ref, change_event>> latest;
-  // The value of `earlier_added_` when the ring of each service was read.
+  // The value of `earlier_added_` when the ring of each service with a match was read.
   std::unordered_map<const service_key*, std::uint64_t> read_at;
   for (auto& service : services) {
     std::lock_guard guard(lock_);
@@ -214,21 +214,22 @@ history_book::find(const event_filter& is_wanted) const {
     if (known == entries_.end())
       continue;
     auto& x = known->second;
-    read_at.emplace(known->first.get(), earlier_added_);
     for (std::size_t i = 0; i < x.ring.size(); ++i)
-      if (auto event = x.ring[(x.next + i) % x.ring.size()].event(); is_wanted(service, event))
-        latest.emplace_back(service, std::move(event));
+      if (auto& stored = x.ring[(x.next + i) % x.ring.size()]; is_wanted(service, stored)) {
+        latest.emplace_back(service, stored.event());
+        read_at.try_emplace(known->first.get(), earlier_added_);
+      }
   }
   // Events move from the rings to `earlier_`, so reading that list last can't miss any.
   std::vector<std::pair<service_ref, change_event>> result;
   std::lock_guard guard(lock_);
   auto number = earlier_added_ - earlier_.size();
   for (auto& x : earlier_) {
-    if (auto event = x.event.event(); is_wanted(x.service, event)) {
+    if (is_wanted(x.service, x.event)) {
       auto read = read_at.find(x.service.get());
       bool has_moved_since = read != read_at.end() && number >= read->second;
       if (!has_moved_since)
-        result.emplace_back(x.service, std::move(event));
+        result.emplace_back(x.service, x.event.event());
     }
     ++number;
   }

@@ -136,16 +136,11 @@ public:
   /// Returns what was added since the last call.
   std::vector<std::pair<service_ref, change_event>> take_new();
 
-  using event_filter = std::function<bool(const service_ref&, const change_event&)>;
-
-  /// The matching events of all services. Those of one service are in the order in which they were
-  /// added. Takes long, but blocks other threads only briefly.
-  std::vector<std::pair<service_ref, change_event>> find(const event_filter& is_wanted) const;
-
-private:
   /// A compact `change_event`.
   struct stored_event {
     explicit stored_event(change_event x);
+    change_kind kind() const { return static_cast<change_kind>(what); }
+    /// Takes most of the time of a search, so a filter calls it last.
     change_event event() const;
 
     std::int64_t at_ms : 48;
@@ -156,6 +151,13 @@ private:
     shared_text details;
   };
 
+  using event_filter = std::function<bool(const service_ref&, const stored_event&)>;
+
+  /// The matching events of all services. Those of one service are in the order in which they were
+  /// added. Takes long, but blocks other threads only briefly.
+  std::vector<std::pair<service_ref, change_event>> find(const event_filter& is_wanted) const;
+
+private:
   struct service_event {
     /// The service, by the same object as in the key of `entries_`.
     service_ref service;

@@ -184,10 +184,10 @@ private:
   void find_removed(bool wants_addresses) {
     kind_ = &kinds_[0];
     std::set<const service_key*> seen;
-    auto removals = node_.naming.history.find([&](const service_ref& key, const change_event& x) {
-      return x.what == change_kind::removed && is_wanted(key->namespace_id)
+    auto removals = node_.naming.history.find([&](const service_ref& key, auto& x) {
+      return x.kind() == change_kind::removed && is_wanted(key->namespace_id)
              && ((rank_of(key->name, name_) != is_no_match && seen.insert(key.get()).second)
-                 || (wants_addresses && rank_of(instances_of(x), address_) != is_no_match));
+                 || (wants_addresses && rank_of(instances_of(x.event()), address_) != is_no_match));
     });
     for (auto& [key, x] : removals) {
       if (!rights_.may_read(key->view()))

@@ -147,6 +147,18 @@ TEST_CASE("a search finds each event once and in order, while more are added") {
   writer.join();
 }
 
+TEST_CASE("a search finds an event that has left the last ones of its service") {
+  history_book book;
+  auto removal = at(1);
+  removal.what = change_kind::removed;
+  book.add(service(1), removal);
+  for (std::int64_t i = 2; i < 40; ++i)
+    book.add(service(1), at(i));
+  auto found = book.find([](auto&, auto& x) { return x.kind() == change_kind::removed; });
+  REQUIRE(found.size() == 1);
+  CHECK(to_ms(found[0].second.at) == 1);
+}
+
 TEST_CASE("the latest changes by operators are found, however much clients change") {
   history_book book(3, 0);
   auto by_operator = [](std::int64_t ms, change_kind what) {
