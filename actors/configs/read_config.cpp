@@ -82,10 +82,14 @@ config_history visible_history::history(const config_key& key, std::size_t offse
                           : config_history();
 }
 
-std::vector<config_event> visible_history::latest(std::uint64_t before, std::size_t limit) const {
-  auto unwritten = node_.configs.contents.latest_unwritten(before, limit);
-  return node_.store.disk ? node_.store.disk->configs().latest(before, limit, unwritten)
-                          : unwritten;
+changed_namespaces visible_history::latest(std::size_t limit) const {
+  auto unwritten = node_.configs.contents.latest_unwritten(UINT64_MAX, limit);
+  if (node_.store.disk)
+    return node_.store.disk->configs().latest(limit, unwritten);
+  changed_namespaces changes;
+  for (auto& x : unwritten)
+    changes.emplace(x.number, x.key.namespace_id);
+  return changes;
 }
 
 std::optional<config_event> visible_history::event(std::uint64_t number) const {

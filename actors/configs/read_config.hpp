@@ -44,7 +44,7 @@ public:
 
   config_history history(const config_key& key, std::size_t offset, std::size_t limit) const;
   std::optional<config_event> event(std::uint64_t number) const;
-  std::vector<config_event> latest(std::uint64_t before, std::size_t limit) const;
+  changed_namespaces latest(std::size_t limit) const;
 
 private:
   const node_context& node_;

@@ -35,6 +35,9 @@ std::string text_of(const config_key& x) {
   return x.namespace_id + '\2' + x.group + '\2' + x.data_id;
 }
 
+/// @param key from `text_of`
+std::string namespace_in(const std::string& key) { return key.substr(0, key.find('\2')); }
+
 std::uint64_t sum_of_history(sqlite3* database) {
   sqlite_statement sum(database, "SELECT sum(bytes) FROM config_history_size");
   return sum.step() ? sum.number(0) : 0;
@@ -341,26 +344,20 @@ config_history config_archive::history(const config_key& key, std::size_t offset
   return result;
 }
 
-std::vector<config_event> config_archive::latest(std::uint64_t before, std::size_t limit,
-                                                 const std::vector<config_event>& unwritten) const {
+changed_namespaces config_archive::latest(std::size_t limit,
+                                          const std::vector<config_event>& unwritten) const {
+  changed_namespaces changes;
+  for (const auto& x : unwritten)
+    changes.emplace(x.number, x.key.namespace_id);
   std::lock_guard guard(in_use_);
-  // By number, the newest first. Null: it must be read from the disk.
-  std::map<std::uint64_t, const config_event*, std::greater<>> changes;
-  for (auto& x : unwritten)
-    changes.emplace(x.number, &x);
-  sqlite_statement newest(
-    database_, "SELECT number FROM config_history WHERE number < ? ORDER BY number DESC LIMIT ?");
-  newest.bind(1, before).bind(2, limit);
+  sqlite_statement newest(database_,
+                          "SELECT number, key FROM config_history ORDER BY number DESC LIMIT ?");
+  newest.bind(1, limit);
   while (newest.step())
-    changes.emplace(newest.number(0), nullptr);
-  std::vector<config_event> result;
-  for (auto& [number, known] : changes) {
-    if (result.size() == limit)
-      break;
-    if (auto x = known ? std::optional(*known) : find_event(number))
-      result.push_back(std::move(*x));
-  }
-  return result;
+    changes.emplace_hint(changes.end(), newest.number(0), namespace_in(newest.blob(1)));
+  while (changes.size() > limit)
+    changes.erase(std::prev(changes.end()));
+  return changes;
 }
 
 // --- copying to other nodes ---

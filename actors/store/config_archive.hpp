@@ -3,6 +3,8 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -22,6 +24,9 @@ struct config_history {
   /// The number of all events, also of those that are not in `events`.
   std::size_t total = 0;
 };
+
+/// The ids of the namespaces of some changes, by their numbers. The newest comes first.
+using changed_namespaces = std::map<std::uint64_t, std::string, std::greater<>>;
 
 /// Rows for another node.
 struct sound_rows {
@@ -90,11 +95,10 @@ public:
   config_history history(const config_key& key, std::size_t offset, std::size_t limit,
                          const std::vector<config_event>& unwritten = {}) const;
 
-  /// The latest changes of all configurations, newest first. Fast, however many there are.
-  /// @param before only changes with a lower number
-  /// @param unwritten see `history`
-  std::vector<config_event> latest(std::uint64_t before, std::size_t limit,
-                                   const std::vector<config_event>& unwritten = {}) const;
+  /// The latest changes of all configurations. Only reads an index, so `event` may not find a
+  /// damaged one. @param unwritten see `history`
+  changed_namespaces latest(std::size_t limit,
+                            const std::vector<config_event>& unwritten = {}) const;
 
   // --- copying to other nodes ---
 

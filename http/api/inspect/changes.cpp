@@ -13,9 +13,8 @@ namespace nacre {
 
 namespace {
 
-/// Changes of configurations that one request reads at most, in parts: writes wait meanwhile.
+/// Changes of configurations that one request looks at. Writes wait while it lists them.
 constexpr std::size_t config_events_max = 1'000;
-constexpr std::size_t config_events_per_read = 100;
 
 /// A change in the answer.
 struct listed_change {
@@ -133,17 +132,15 @@ private:
 
   void find_changed_configs() {
     auto end = found_.size() + limit_;
-    std::uint64_t before = INT64_MAX; // the largest number in SQLite
-    for (std::size_t read = 0; read < config_events_max && found_.size() < end;) {
-      auto events = visible_history(node_).latest(before, config_events_per_read);
-      if (events.empty())
+    visible_history history(node_);
+    for (auto& [number, namespace_id] : history.latest(config_events_max)) {
+      if (found_.size() >= end)
         return;
-      read += events.size();
-      before = events.back().number;
-      for (auto& x : events)
-        if (found_.size() < end && is_wanted(x.key.namespace_id) && rights_.may_read(x.key)
-            && (address_.empty() || x.ip == address_))
-          add(x);
+      if (!is_wanted(namespace_id) || !rights_.has_permission_in(namespace_id))
+        continue;
+      if (auto x = history.event(number);
+          x && rights_.may_read(x->key) && (address_.empty() || x->ip == address_))
+        add(*x);
     }
   }
 

@@ -102,17 +102,17 @@ TEST_CASE("the latest changes are in memory, on the disk, or both") {
       node.advance(std::chrono::seconds(2));
     node.publish(std::to_string(i));
   }
-  auto numbers = [&](std::uint64_t before, std::size_t limit) {
+  auto numbers = [&](std::size_t limit) {
     std::vector<std::uint64_t> result;
-    for (auto& x : visible_history(*node.context).latest(before, limit))
-      result.push_back(x.number);
+    for (auto& [number, namespace_id] : visible_history(*node.context).latest(limit))
+      result.push_back(number);
     return result;
   };
-  CHECK(numbers(INT64_MAX, 9) == std::vector<std::uint64_t>{4, 3, 2, 1});
-  CHECK(numbers(INT64_MAX, 1) == std::vector<std::uint64_t>{4});
-  CHECK(numbers(4, 2) == std::vector<std::uint64_t>{3, 2});
+  CHECK(numbers(9) == std::vector<std::uint64_t>{4, 3, 2, 1});
+  CHECK(numbers(1) == std::vector<std::uint64_t>{4});
+  CHECK(numbers(3) == std::vector<std::uint64_t>{4, 3, 2});
   node.advance(std::chrono::seconds(2));
-  CHECK(numbers(INT64_MAX, 9) == std::vector<std::uint64_t>{4, 3, 2, 1});
+  CHECK(numbers(9) == std::vector<std::uint64_t>{4, 3, 2, 1});
 }
 
 TEST_CASE("pages of the history join changes in memory and on the disk") {

@@ -87,27 +87,19 @@ TEST_CASE("the whole history has a limit, also for configurations that were remo
   CHECK(disk.configs().counted_bytes() == 0);
 }
 
-TEST_CASE("the latest changes of all configurations are read in parts") {
+TEST_CASE("the latest changes of all configurations are listed with their namespaces") {
   memory_disk disk;
   publisher x{disk.configs()};
-  for (auto name : {"a", "b", "a", "c"}) {
-    x.key.data_id = name;
+  for (const auto* name : {"a", "b", "a", "c"}) {
+    x.key.namespace_id = name;
     x.publish("content " + std::to_string(x.state.last_number));
   }
-  auto names = [](const std::vector<config_event>& events) {
-    std::string result;
-    for (auto& one : events)
-      result += one.key.data_id;
-    return result;
-  };
-  auto first = disk.configs().latest(INT64_MAX, 3);
-  CHECK(names(first) == "cab");
-  CHECK(names(disk.configs().latest(first.back().number, 3)) == "a");
+  CHECK(disk.configs().latest(3) == changed_namespaces{{4, "c"}, {3, "a"}, {2, "b"}});
   config_event unwritten;
-  unwritten.number = x.state.last_number + 1;
-  unwritten.key.data_id = "d";
-  CHECK(names(disk.configs().latest(INT64_MAX, 3, {unwritten, first[0]})) == "dca");
-  CHECK(disk.configs().latest(0, 3).empty());
+  unwritten.number = 5;
+  unwritten.key.namespace_id = "d";
+  CHECK(disk.configs().latest(3, {unwritten, *disk.configs().event(4)})
+        == changed_namespaces{{5, "d"}, {4, "c"}, {3, "a"}});
 }
 
 TEST_CASE("the current content stays when the history is removed") {
