@@ -79,7 +79,7 @@ def compare(part: str, programs: dict[str, str], others: list[Server], fleet: Fl
         servers = [nodes.enter_context(running(path, name)) for name, path in programs.items()]
         servers += others
         loads = [PARTS[part](server, fleet, options.seconds) for server in servers]
-        nodes.enter_context(Pages(servers[0], options.pages))
+        nodes.enter_context(Pages(servers[0], [({}, "public")] * options.pages))
         costs: dict[str, list[list[Cost]]] = {case: [[] for _ in servers] for case in loads[0]}
         for _ in range(options.rounds):
             for case, of_case in costs.items():

@@ -4,29 +4,31 @@ import http.client
 import json
 import threading
 import urllib.parse
+from collections.abc import Sequence
 from types import TracebackType
 
 from bench.server import Server
 
 # What the start page and a list of services ask for.
-PARTS = ("status", "status?node=all", "namespaces", "changes?limit=10", "charts", "services?limit=100")
+PARTS = ("status", "status?node=all", "namespaces", "drafts", "rollouts", "changes?limit=10", "charts",
+         "services/unavailable?node=all", "services?limit=100&namespaceId={}")
 
 
 class Pages:
-    """`count` clients that always wait for the next change."""
+    """Clients that always wait for the next change. Each user has the headers of a login, and a namespace."""
 
-    def __init__(self, server: Server, count: int) -> None:
+    def __init__(self, server: Server, users: Sequence[tuple[dict[str, str], str]]) -> None:
         self.port = server.port
         self.stopped = threading.Event()
         self.answers = 0
-        self.threads = [threading.Thread(target=self.follow, daemon=True) for _ in range(count)]
+        self.threads = [threading.Thread(target=self.follow, args=x, daemon=True) for x in users]
 
-    def follow(self) -> None:
+    def follow(self, headers: dict[str, str], namespace: str) -> None:
         connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=60)
-        parts = [("part", f"nacre/admin/{x}") for x in PARTS]
+        parts = [("part", f"nacre/admin/{x.format(namespace)}") for x in PARTS]
         revision: list[tuple[str, str]] = []
         while not self.stopped.is_set():
-            connection.request("GET", "/nacre/admin/live?" + urllib.parse.urlencode(parts + revision))
+            connection.request("GET", "/nacre/admin/live?" + urllib.parse.urlencode(parts + revision), None, headers)
             try:
                 answer = json.load(connection.getresponse())
             except ConnectionError:
