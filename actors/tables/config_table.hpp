@@ -146,9 +146,18 @@ template <class Filter, class Order>
 found_configs first_configs(const config_list& all, Filter is_wanted, Order is_before,
                             std::size_t limit = SIZE_MAX) {
   std::vector<const config_entry_ptr*> found;
-  for (const auto& x : all)
-    if (is_wanted(*x))
-      found.push_back(&x);
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    // Otherwise, most of the time is spent waiting for the names and times of each entry.
+    const auto& later = *all[std::min(i + 8, all.size() - 1)];
+    __builtin_prefetch(&later.key.group);
+    __builtin_prefetch(&later.key.data_id);
+    __builtin_prefetch(&later.formal.modified_ms);
+    if (is_wanted(*all[i]))
+      found.push_back(&all[i]);
+  }
+  // Entries are mostly in the order of their age, and the wrong end is the worst case for a heap.
+  if (!found.empty() && is_before(**found.back(), **found.front()))
+    std::ranges::reverse(found);
   auto end = found.begin() + static_cast<std::ptrdiff_t>(std::min(limit, found.size()));
   std::partial_sort(found.begin(), end, found.end(),
                     [&](auto* a, auto* b) { return is_before(**a, **b); });
