@@ -98,6 +98,28 @@ std::vector<service_view_ptr> directory::listed_views(std::string_view namespace
   });
 }
 
+std::vector<service_view_ptr> directory::doubtful_views() const {
+  auto is_doubtful = [](const service_view& x) {
+    return x.overrides || x.disabled > 0
+           || (x.unhealthy >= x.instances && x.foreign_instances() == 0);
+  };
+  std::vector<service_view_ptr> result;
+  std::lock_guard searching(doubtful_lock_);
+  for (const auto& part : stripes_) {
+    std::shared_lock guard(part.lock);
+    if (part.doubtful_version != part.version) {
+      part.doubtful.clear();
+      for (const auto& [key, x] : part.services)
+        if (x.view && is_doubtful(*x.view))
+          part.doubtful.push_back(&x);
+      part.doubtful_version = part.version;
+    }
+    for (const auto* x : part.doubtful)
+      result.push_back(x->view);
+  }
+  return result;
+}
+
 std::vector<directory::stamped_view> directory::changed_after(std::uint64_t position) const {
   std::vector<stamped_view> result;
   for (auto& part : stripes_) {

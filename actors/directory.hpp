@@ -130,6 +130,10 @@ public:
     return result;
   }
 
+  /// The views whose counters don't show that they have an enabled and healthy instance, in no
+  /// particular order. Only searches the stripes that have changed since the last call.
+  std::vector<service_view_ptr> doubtful_views() const;
+
   /// The views of all listed services, or of those of one namespace.
   std::vector<service_view_ptr> listed_views(std::string_view namespace_id = {}) const;
 
@@ -232,6 +236,9 @@ private:
     /// The entries with a stamp, the highest first.
     boost::intrusive::list<entry, boost::intrusive::constant_time_size<false>> stamped;
     std::uint64_t version = 0;
+    /// The result of the last search of `doubtful_views`. Only valid at that version.
+    mutable std::vector<const entry*> doubtful;
+    mutable std::uint64_t doubtful_version = 0;
   };
 
   /// Sorts the services' key objects by name, so that the names are not stored twice.
@@ -274,6 +281,8 @@ private:
   void unlist(const service_key_view& key);
 
   std::vector<stripe> stripes_{stripes_count};
+  /// For `stripe::doubtful` and its version. Take it before the lock of a stripe.
+  mutable std::mutex doubtful_lock_;
   std::atomic<std::size_t> size_{0};
   publication_sums sums_;
   std::atomic<std::uint64_t> ephemeral_version_{0};

@@ -45,12 +45,10 @@ absent_instances count_absent(const service_view& x) {
 
 std::vector<service_view_ptr> unavailable_services(const node_context& node) {
   auto recently = node.clock.wall() - std::chrono::hours(1);
-  auto views = node.naming.directory.views_if([&](const service_view& x) {
-    // This runs under a lock, so it reads no instances.
-    return (x.has_instances() || !x.subscribers.empty() || (x.listed && x.changed_at > recently))
-           && !(counters_suffice(x) && has_live_instance(x));
-  });
+  auto views = node.naming.directory.doubtful_views();
   std::erase_if(views, [&](const service_view_ptr& x) {
+    if (!x->has_instances() && x->subscribers.empty() && !(x->listed && x->changed_at > recently))
+      return true;
     // Operators create services in advance, to give them settings.
     bool is_prepared = !x->has_instances() && !node.naming.had_instances(x->key->view());
     return has_live_instance(*x) || is_prepared || !(x->listed || is_missed(node, *x));

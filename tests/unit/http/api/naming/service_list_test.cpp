@@ -174,6 +174,18 @@ TEST_CASE("services without a usable instance are listed, and empty ones only fo
   CHECK_FALSE(listed().contains("empty"));
 }
 
+TEST_CASE("the list of unavailable services shows each change at once") {
+  http_node node;
+  const std::string instance = "/nacos/v1/ns/instance?ip=10.0.0.1&port=80&serviceName=shop";
+  for (bool enabled : {true, false, true, false}) {
+    node.done(post, instance + (enabled ? "&enabled=true" : "&enabled=false"));
+    node.settle();
+    for (int i = 0; i < 2; ++i)
+      CHECK(names_in(node.done(http_method::get, "/nacre/admin/services/unavailable"))
+            == (enabled ? "" : "shop"));
+  }
+}
+
 TEST_CASE("a service that is down stays unavailable while it has subscribers") {
   http_node node;
   const std::string instance = "/nacos/v1/ns/instance?ip=10.0.0.1&port=80&serviceName=";
