@@ -31,7 +31,9 @@ add_test(NAME bench_sites COMMAND Python3::Interpreter -m bench.sites --nacre $<
                                   --followers 2 --branches 3 --seconds 1)
 add_test(NAME bench_operations COMMAND Python3::Interpreter -m bench.operations --nacre $<TARGET_FILE:nacre>
                                        --scale 0.02)
+add_test(NAME bench_operations_loads COMMAND Python3::Interpreter -m bench.operations_loads --nacre $<TARGET_FILE:nacre>
+                                             --scale 1 --skills 20 --seconds 1 --rounds 1)
 set_tests_properties(bench_memory_parts bench_compare bench_figures bench_instructions bench_large_lists
                      bench_replication bench_cluster bench_crowd_return bench_arrivals bench_config_growth
-                     bench_ten_million bench_discovery bench_sites bench_operations
+                     bench_ten_million bench_discovery bench_sites bench_operations bench_operations_loads
                      PROPERTIES LABELS bench TIMEOUT 300 RUN_SERIAL ON WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
