@@ -31,9 +31,11 @@ bool is_own_page(const http_request& x) {
 
 /// Strangers can own no name without a dot, and scaffolds put such names into the hosts file.
 bool is_foreign_domain(std::string_view host, std::string_view allowed) {
+  auto other = std::ranges::find_if(host, [](char x) { return x != '.' && (x < '0' || x > '9'); });
+  if (other == host.end() || *other == ':') // an IPv4 address
+    return false;
   auto name = host.substr(0, host.find(':')); // of an IPv6 address, no dot is left
-  if (name.find('.') == name.npos
-      || std::ranges::all_of(name, [](char x) { return x == '.' || (x >= '0' && x <= '9'); }))
+  if (name.find('.') == name.npos)
     return false;
   return !equals_ignore_case(name.substr(name.rfind('.')), ".localhost")
          && std::ranges::none_of(split(allowed, ','), [name](std::string_view origin) {
