@@ -23,11 +23,14 @@ std::string head_of(const reply& answer, const outgoing_response::format& how,
                     std::size_t capacity) {
   std::string head;
   head.reserve(capacity);
-  head.append(how.in_http10 ? "HTTP/1.0 "sv : "HTTP/1.1 "sv)
-    .append(std::to_string(answer.status))
-    .append(" "sv)
-    .append(reason_phrase(answer.status))
-    .append(line_end);
+  head.append(how.in_http10 ? "HTTP/1.0 "sv : "HTTP/1.1 "sv);
+  if (answer.status == 200) // nearly all responses
+    head.append("200 OK\r\n"sv);
+  else
+    head.append(std::to_string(answer.status))
+      .append(" "sv)
+      .append(reason_phrase(answer.status))
+      .append(line_end);
   if (!answer.content_type.empty())
     head.append("Content-Type: "sv).append(answer.content_type).append(line_end);
   head.append(date_header()).append(no_sniffing).append(answer.more_headers);
