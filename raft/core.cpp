@@ -159,7 +159,7 @@ bool core::transfer(member_id to) {
   transfer_to_ = to;
   // Writes wait meanwhile, and the successor doesn't wait for its own timeout.
   constexpr milliseconds transfer_max{2'000};
-  transfer_until_ = now_ + std::min(how_.election_max, transfer_max);
+  transfer_until_ = now_ + std::min(how_.election_max + how_.extra_vote_time, transfer_max);
   finish_transfer(to);
   return true;
 }

@@ -30,6 +30,8 @@ struct settings {
   /// Any other member without a leader starts an election after a random time between these two.
   milliseconds election_min{300};
   milliseconds election_max{600};
+  /// Added to that time once a member has voted, because votes wait for the disks.
+  milliseconds extra_vote_time{0};
   /// Maximum size of the entries in one request.
   std::size_t request_bytes_max = 512 * 1024;
   /// Maximum number of unanswered requests to one member.
@@ -191,7 +193,7 @@ public:
 private:
   // --- elections, in election.cpp ---
   bool may_campaign() const;
-  void reset_election_timer();
+  void reset_election_timer(milliseconds extra = {});
   void become_follower(std::uint64_t term, member_id leader);
   void campaign(bool pre, bool forced);
   void become_leader();

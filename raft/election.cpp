@@ -8,10 +8,10 @@ namespace nacre::raft {
 /// it may be the only member with that entry, so no other could be elected (§4.2.2).
 bool core::may_campaign() const { return log_.had_voter_since(commit_, how_.self); }
 
-void core::reset_election_timer() {
+void core::reset_election_timer(milliseconds extra) {
   auto spread = static_cast<std::uint64_t>((how_.election_max - how_.election_min).count());
-  election_due_ =
-    now_ + how_.election_min + milliseconds(static_cast<std::int64_t>(random() % (spread + 1)));
+  election_due_ = now_ + how_.election_min + extra
+                  + milliseconds(static_cast<std::int64_t>(random() % (spread + 1)));
 }
 
 /// A fixed order avoids split votes. The first voter waits half a turn, because the others ignore
@@ -43,8 +43,10 @@ void core::become_follower(std::uint64_t term, member_id leader) {
 void core::campaign(bool pre, bool forced) {
   become_follower(vote_.term, nobody);
   role_ = pre ? role::pre_candidate : role::candidate;
-  if (!pre)
+  if (!pre) {
     vote_ = {vote_.term + 1, how_.self};
+    reset_election_timer(how_.extra_vote_time);
+  }
   vote_request ask{pre, forced, log_.last()};
   for (auto to : log_.members().voters) {
     if (to == how_.self)
@@ -151,7 +153,7 @@ void core::on(const message& from, const vote_request& x) {
     return;
   }
   vote_.vote = from.from;
-  reset_election_timer();
+  reset_election_timer(how_.extra_vote_time);
   vote_answer yes{false, true};
   if (holds(rule::answer_after_vote_persists))
     send_when_persisted(from.from, yes);

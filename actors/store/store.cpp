@@ -97,8 +97,7 @@ void store_state::on(const store_loaded& msg) {
   how.seed = random();
   // The heartbeats stay, as they must satisfy members with the least timeout too.
   how.leader_timeout = context->options.cluster.election_timeout;
-  how.election_min += context->options.cluster.extra_election_time(); // votes wait for slow disks
-  how.election_max = 2 * how.election_min;
+  how.extra_vote_time = context->options.cluster.extra_election_time();
   how.chunk_bytes = context->store.sizes.snapshot_chunk_bytes;
   core.emplace(how, std::move(found.member), context->clock.steady());
   if (was_alone && members && members->listed().size() > 1) {

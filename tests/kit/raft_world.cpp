@@ -243,6 +243,10 @@ void raft_world::attack_leader() {
   auto* first = leader();
   if (!first)
     return;
+  // Some members learn of it at once, and some only believe that they do.
+  for (auto& each : nodes_)
+    if (each.core && !one_in(4))
+      each.core->lose_leader();
   if (one_in(2))
     return crash(*first);
   // Isolates the leader, with or without some followers.

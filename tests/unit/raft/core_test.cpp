@@ -263,6 +263,23 @@ TEST_CASE("voters that know that their leader has ended stand at once, in a fixe
   CHECK(g[winner].term() == term + 1);
 }
 
+TEST_CASE("on slow machines, a pre-vote is repeated soon, and only a vote gets more time") {
+  settings how;
+  how.self = 1;
+  how.extra_vote_time = 5s;
+  core x(how, stored_member{{}, {}, {{1, 2, 3}, {}}, {}, 0}, at(0));
+  auto requests_at = [&](std::int64_t ms) {
+    x.tick(at(ms));
+    return x.take_messages().size();
+  };
+  CHECK(requests_at(600) == 2);
+  CHECK(requests_at(1'200) == 2);
+  x.step({2, 1, 1, vote_answer{true, true}});
+  REQUIRE(x.role() == role::candidate);
+  CHECK(requests_at(6'000) == 0);
+  CHECK(requests_at(6'800) == 2);
+}
+
 TEST_CASE("a voter that wrongly takes its leader for dead deposes nobody") {
   group g(3);
   g.elect(3);
