@@ -46,7 +46,8 @@ bool same_losses(const std::vector<member>& before, const std::vector<member>& n
 /// Whether the same members run, and have a link to this node.
 bool same_links(const std::vector<member>& before, const std::vector<member>& now) {
   return std::ranges::equal(before, now, [](const member& a, const member& b) {
-    return a.address == b.address && a.link_open == b.link_open && a.dead == b.dead;
+    return a.address == b.address && a.link_open == b.link_open && a.dead == b.dead
+           && a.seems_stopped() == b.seems_stopped();
   });
 }
 

@@ -104,8 +104,8 @@ private:
   bool is_at_rest() const;
   /// Gives the core the current time. @returns false if it has to stand still
   bool advance_core(steady_time now);
-  /// Whether the leader's node has stopped, or has closed its links.
-  bool has_leader_ended() const;
+  /// From when the leader counts as ended, by the state of its links.
+  steady_time leader_ends() const;
   milliseconds outlasting_election(milliseconds usual) const;
 
   // --- store_requests.cpp: requests that wait for the group ---

@@ -13,6 +13,10 @@ namespace {
 constexpr milliseconds member_tick_interval{50};
 constexpr milliseconds lone_tick_interval{250};
 
+/// A link that was only reset is open again after this time. The address of a container that has
+/// ended may refuse no connection.
+constexpr milliseconds redial_time{250};
+
 /// No message reports that a query has found a damaged content.
 constexpr milliseconds store_rest_max{1'000};
 
@@ -41,7 +45,8 @@ void store_state::schedule_tick() {
   auto due = ticked + tick_interval();
   if (is_at_rest()) {
     auto commit_due = core->has_unstored_commit() ? disk.commit_due() : steady_time::max();
-    due = std::max(due, std::min({commit_due, configs.check.due(), ticked + store_rest_max}));
+    due = std::max(
+      due, std::min({commit_due, leader_ends(), configs.check.due(), ticked + store_rest_max}));
     due = std::min(due, core->deadline());
   }
   timer.set(self, std::max(due, now + milliseconds(1)), now);
@@ -61,12 +66,14 @@ bool store_state::advance_core(steady_time now) {
   return true;
 }
 
-bool store_state::has_leader_ended() const {
-  if (!members)
-    return false;
-  auto view = context->cluster->now();
-  auto* node = view->find(members->address_of(leader()));
-  return node && (node->dead || node->has_closed_link());
+steady_time store_state::leader_ends() const {
+  auto view = members ? context->cluster->now() : nullptr;
+  auto* node = view ? view->find(members->address_of(leader())) : nullptr;
+  if (node && (node->dead || node->seems_stopped()))
+    return never;
+  return node && node->has_closed_link() && node->link_closed_at
+           ? *node->link_closed_at + redial_time
+           : steady_time::max();
 }
 
 void store_state::tick() {
@@ -98,7 +105,7 @@ void store_state::tick() {
   // 0.2.0 has a shorter election timeout.
   core->allow_idle_heartbeat(members_understand(wire_level::release_0_3, context->cluster));
   if (hindrance().empty()) {
-    if (has_leader_ended())
+    if (now >= leader_ends())
       core->lose_leader();
     core->tick(now);
   }

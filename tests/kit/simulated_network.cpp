@@ -92,6 +92,12 @@ void simulated_network::stop(const std::string& address) {
   }
 }
 
+void simulated_network::reset(const std::string& address) {
+  for (auto& x : cables())
+    if (x->from == address || x->to == address)
+      close(x, link_end::closed, "reset by peer");
+}
+
 void simulated_network::schedule(std::int64_t after_ms, std::function<void()> what) {
   events_.emplace(std::pair(now_ms_ + after_ms, ++order_), std::move(what));
 }

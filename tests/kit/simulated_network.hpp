@@ -43,6 +43,8 @@ public:
   /// Accepts connections to `address` until `stop`.
   void listen(const std::string& address, link_handlers node);
   void stop(const std::string& address);
+  /// Closes all connections of a node that keeps running.
+  void reset(const std::string& address);
 
   /// Drops everything that `from` sends to `to`.
   void cut(const std::string& from, const std::string& to) { cut_.insert({from, to}); }

@@ -649,6 +649,16 @@ TEST_CASE("store of a cluster: a write waits briefly if the leader is known to h
     20);
 }
 
+TEST_CASE("store of a cluster: a crashed leader is replaced soon even if its address vanishes") {
+  store_cluster cluster(1);
+  cluster.node_options.cluster.election_timeout = 10s;
+  cluster.start_all();
+  auto first = *cluster.leader();
+  cluster.net->reset(cluster.nodes[first].address);
+  cluster.isolate(first);
+  CHECK(cluster.takes_writes((first + 1) % 3));
+}
+
 TEST_CASE("store of a cluster: a write succeeds after the leader has fallen silent") {
   under_seeds(
     [](std::uint64_t seed) {
@@ -661,7 +671,7 @@ TEST_CASE("store of a cluster: a write succeeds after the leader has fallen sile
     20);
 }
 
-TEST_CASE("store of a cluster: short pauses and one broken link cause no election") {
+TEST_CASE("store of a cluster: short pauses, resets and one broken link cause no election") {
   store_cluster cluster(1);
   cluster.start_all();
   auto first = *cluster.leader();
@@ -672,6 +682,12 @@ TEST_CASE("store of a cluster: short pauses and one broken link cause no electio
       cluster.run(400ms);
       cluster.resume(first);
       cluster.run(1'650ms);
+    }
+  }
+  SUBCASE("resets") {
+    for (int i = 0; i < 5; ++i) {
+      cluster.net->reset(cluster.nodes[first].address);
+      cluster.run(2s);
     }
   }
   SUBCASE("a link") {
