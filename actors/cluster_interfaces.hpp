@@ -26,7 +26,7 @@ using membership_actor = caf::typed_actor<
   // INTERNAL
   caf::reacts_to<respawn_peer>,
   // INTERNAL: update the status of members that have been silent.
-  caf::reacts_to<timer_fired>>::extend_with<status_actor>;
+  caf::reacts_to<caf::tick_atom>>::extend_with<status_actor>;
 
 /// One per other member: keeps the link to it, receives what it sends, and supervises the three
 /// actors below.

@@ -13,7 +13,7 @@ public:
   /// A gap of more than this is a pause.
   static constexpr milliseconds standstill{2'000};
   /// The longest interval for ticks. A pause that is this much shorter may count too.
-  static constexpr milliseconds tick_interval = standstill / 4;
+  static constexpr milliseconds tick_interval = standstill / 8;
 
   void start(steady_time now) { last_tick_ = now; }
 

@@ -15,8 +15,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// How often to look for timeouts, unless all members are well.
-constexpr auto review_interval = 200ms;
+constexpr auto review_interval = pause_detector::tick_interval;
 
 /// After a pause of this length, gRPC clients have probably moved to other nodes.
 constexpr milliseconds rejoin_after{5'000};
@@ -74,7 +73,7 @@ void membership_state::start(node_context_ptr ctx) {
   self->set_down_handler([this](const caf::down_msg& msg) { on_down(msg); });
   self->set_exit_handler([this](const caf::exit_msg& msg) { on_exit(msg); });
   auto& cluster = *context->cluster;
-  waiting_since = could_write = ticked = context->clock.steady();
+  waiting_since = could_write = context->clock.steady();
   cluster.pauses.start(waiting_since);
   table.emplace(context->options.cluster, cluster.now(), waiting_since);
   // If the previous `membership` actor failed, its `distro_peer` actors are still running.
@@ -234,25 +233,14 @@ void membership_state::on(const outbid_incarnation& msg) {
 }
 
 void membership_state::schedule_tick() {
-  auto view = context->cluster->now();
   auto now = context->clock.steady();
-  auto later = context->next_tick(ticked, pause_detector::tick_interval);
-  auto stays_up = [&](const member& x) {
-    return x.address == view->self()
-           || (x.is_connected()
-               && later < x.silence_began + context->options.cluster.suspicious_after);
-  };
-  bool is_well =
-    view->serves() && could_write == ticked && std::ranges::all_of(view->members(), stays_up);
-  timer.set(self, is_well ? later : ticked + review_interval, now);
+  self->delayed_send(self, context->next_tick(now, review_interval) - now, caf::tick_atom_v);
 }
 
-void membership_state::on(const timer_fired& msg) {
-  if (!timer.rings(msg))
-    return;
+void membership_state::on(const caf::tick_atom&) {
+  schedule_tick();
   auto& cluster = *context->cluster;
   auto now = context->clock.steady();
-  auto elapsed = std::min(now - std::exchange(ticked, now), pause_detector::tick_interval);
   auto was_paused = cluster.pauses.tick(now);
   if (was_paused > pause_detector::standstill) {
     logs::cluster.warn("process-paused for {} ms: waiting for new heartbeats from the other nodes",
@@ -268,8 +256,7 @@ void membership_state::on(const timer_fired& msg) {
   load_if_needed();
   cluster.replicas.sweep(now - context->options.cluster.tombstone_term, swept_at_once);
   if (cluster.serves())
-    records.step(*context, elapsed);
-  schedule_tick();
+    records.step(*context, review_interval);
 }
 
 void membership_state::follow_clocks() {
@@ -318,7 +305,6 @@ void membership_state::review() {
   wake_if(!same_links(before->members(), next->members()), context->store.raft);
   wake_if(next->reunited() != before->reunited(), cluster.beat_relay);
   wake_if(next->serves() != before->serves(), context->work.root);
-  schedule_tick();
 }
 
 void membership_state::notify_others(const cluster_changed& what) {

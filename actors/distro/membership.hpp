@@ -7,7 +7,6 @@
 #include "actors/distro/record_check.hpp"
 #include "actors/node_context.hpp"
 #include "actors/runtime/actor_base.hpp"
-#include "actors/runtime/alarm.hpp"
 
 namespace nacre {
 
@@ -35,7 +34,7 @@ struct membership_state : supervising_state<std::string> {
   void on(const outbid_incarnation& msg);
   void on(const load_ended& msg);
   caf::result<left_cluster> on(const leave_cluster& msg);
-  void on(const timer_fired& msg);
+  void on(const caf::tick_atom& msg);
   void on(const respawn_peer& msg);
 
   std::string key() const { return context->cluster->self; }
@@ -53,7 +52,6 @@ private:
   /// Publishes the view if it has changed, and notifies the client shards and `health_check` if it
   /// concerns them.
   void review();
-  /// Sets the alarm: later while all members are well.
   void schedule_tick();
   void notify_others(const cluster_changed& what);
   void follow_clocks();
@@ -73,8 +71,6 @@ private:
   membership_actor::pointer self;
   node_context_ptr context;
   std::optional<member_table> table;
-  alarm timer;
-  steady_time ticked{};
   /// Since when it has been looking for a peer with data.
   steady_time waiting_since{};
   /// The member that this node waits for before it starts. Used to log it only once.

@@ -47,9 +47,11 @@ TEST_CASE("an idle leader sends frequent heartbeats only beside a member of 0.2.
 
 TEST_CASE("actors of an idle cluster sleep, also after a write and a heartbeat") {
   constexpr std::uint64_t seconds = 20;
-  const std::map<std::string, std::uint64_t> allowed{
-    {"store", 4 * seconds},        {"membership", 2 * seconds}, {"distro-peer", 2 * seconds},
-    {"client-shard", 2 * seconds}, {"node", seconds},           {"beat-relay", 1}};
+  const std::map<std::string, std::uint64_t> allowed{{"store", 4 * seconds},
+                                                     {"distro-peer", 2 * seconds},
+                                                     {"client-shard", 2 * seconds},
+                                                     {"node", seconds},
+                                                     {"beat-relay", 1}};
   simulated_cluster cluster(1);
   cluster.start_all();
   cluster.register_instance(0, "p", "10.0.0.1", {}, false);

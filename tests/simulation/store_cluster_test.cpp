@@ -698,6 +698,19 @@ TEST_CASE("store of a cluster: short pauses, resets and one broken link cause no
   CHECK(cluster.view_of(first).term == term);
 }
 
+TEST_CASE("store of a cluster: a pause of 1.7 s causes no doubt, whenever it starts") {
+  store_cluster cluster(1);
+  cluster.start_all();
+  auto follower = (*cluster.leader() + 1) % 3;
+  for (int i = 0; i < 10; ++i) {
+    cluster.stall(follower);
+    cluster.run(1'700ms);
+    cluster.resume(follower);
+    cluster.run(350ms);
+    CHECK_FALSE(may_be_outdated(cluster.context(follower)));
+  }
+}
+
 TEST_CASE("store of a cluster: an isolated node doubts its data 3 s after its last contact") {
   for (bool leads : {true, false}) {
     store_cluster cluster(1);
