@@ -21,6 +21,15 @@ change_cause health_cause(record_state state, const std::string& peer) {
                                                           : change_reason::beats_stopped);
 }
 
+/// How long a heartbeat counts. The metadata may set a delete timeout that is the shorter one.
+milliseconds fresh_term(const lease& x) {
+  return std::min(x.beat_timeout.load(), x.delete_timeout.load());
+}
+
+milliseconds fresh_term(const lease_terms& x) {
+  return milliseconds(std::min(x.beat_timeout_ms, x.delete_timeout_ms));
+}
+
 bool is_fresh(record_state state, milliseconds idle, milliseconds term) {
   return state == record_state::healthy && idle <= term;
 }
@@ -53,11 +62,11 @@ merge_facts facts_of_heartbeats(const cluster_view& view, const std::string& fro
   auto responsible = view.responsible_for(client);
   facts.is_responsible = responsible == view.self();
   facts.sender_is_responsible = responsible == from;
-  milliseconds term(lease_terms().beat_timeout_ms);
+  auto term = fresh_term(lease_terms());
   if (mine && is_alive(mine->state))
-    term = mine->lease->beat_timeout.load();
+    term = fresh_term(*mine->lease);
   else if (!theirs.instances.empty())
-    term = milliseconds(lease_terms_of(theirs.instances.front().metadata).beat_timeout_ms);
+    term = fresh_term(lease_terms_of(theirs.instances.front().metadata));
   milliseconds their_idle(theirs.idle_ms);
   auto my_idle = mine ? idle_of(*mine->lease, now) : their_idle;
   // The same heartbeat seems a little later on each node that it passes.
@@ -124,7 +133,7 @@ void client_shard_state::merge(const std::string& from, instance_record& theirs,
                              {theirs.summary.version, theirs.summary.state}, facts);
   if (mine && !key.connection) {
     milliseconds idle(theirs.idle_ms);
-    if (is_fresh(theirs.summary.state, idle, mine->lease->beat_timeout.load())
+    if (is_fresh(theirs.summary.state, idle, fresh_term(*mine->lease))
         || (facts.later == later_heartbeat::theirs
             && theirs.summary.state != record_state::removed))
       fetch_max(mine->lease->renewed, now - idle);

@@ -166,6 +166,20 @@ TEST_CASE("heartbeats can go to any node, and without them the instance is remov
   CHECK(cluster.agree());
 }
 
+TEST_CASE("a delete timeout below the heartbeat timeout removes the instance on all nodes") {
+  simulated_cluster cluster(1);
+  cluster.start_all();
+  cluster.register_instance(0, "s", "10.0.0.1", {{"preserved.ip.delete.timeout", "5000"}});
+  for (std::size_t i = 0; i < 6; ++i) {
+    cluster.run(2s);
+    CHECK(cluster.beat(i % 3, "s", "10.0.0.1"));
+  }
+  cluster.run(4s);
+  CHECK(cluster.all_show("s", "10.0.0.1+"));
+  cluster.run(2s);
+  CHECK(cluster.all_show("s", ""));
+}
+
 TEST_CASE("a heartbeat makes an instance healthy on all nodes, whichever node receives it") {
   running_cluster cluster;
   cluster.register_instance(0, "s", "1.1.1.1");
