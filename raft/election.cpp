@@ -9,7 +9,7 @@ namespace nacre::raft {
 bool core::may_campaign() const { return log_.had_voter_since(commit_, how_.self); }
 
 void core::reset_election_timer(milliseconds extra) {
-  auto spread = static_cast<std::uint64_t>((how_.election_max - how_.election_min).count());
+  auto spread = static_cast<std::uint64_t>((how_.election_max - how_.election_min + extra).count());
   election_due_ = now_ + how_.election_min + extra
                   + milliseconds(static_cast<std::int64_t>(random() % (spread + 1)));
 }
@@ -137,6 +137,7 @@ bool core::observe_term(const message& x) {
     become_follower(x.term, nobody);
   else
     vote_ = {x.term, nobody};
+  election_due_ += how_.extra_vote_time; // the candidate of that term may still wait for its disk
   return true;
 }
 

@@ -277,7 +277,10 @@ TEST_CASE("on slow machines, a pre-vote is repeated soon, and only a vote gets m
   x.step({2, 1, 1, vote_answer{true, true}});
   REQUIRE(x.role() == role::candidate);
   CHECK(requests_at(6'000) == 0);
-  CHECK(requests_at(6'800) == 2);
+  CHECK(requests_at(11'800) == 2);
+  x.step({2, 1, 2, vote_answer{true, false}}); // the other member stands in term 2
+  CHECK(requests_at(17'000) == 0);
+  CHECK(requests_at(17'400) == 2);
 }
 
 TEST_CASE("a voter that wrongly takes its leader for dead deposes nobody") {
