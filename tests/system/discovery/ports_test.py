@@ -46,6 +46,17 @@ async def next_endpoints(stream):
     return xds.endpoints(assignment)
 
 
+def await_next_check(node):
+    """The catalog of xDS looks for changes at intervals."""
+
+    def checks():
+        rows = node.get("/nacre/admin/actors/messages")["messages"]
+        return sum(x["count"] for x in rows if (x["kind"], x["message"]) == ("xds-catalog", "timer_fired"))
+
+    before = checks()
+    wait_for(lambda: checks() > before + 1, "the catalog checks the names")
+
+
 async def test_both_ports_are_off_by_default(node):
     node.start(settings=[f"nacos.naming.dns.port={node.port + 1}", f"nacos.istio.mcp.server.port={node.port - 1000}"])
     for port in (node.port + 1, node.port - 1000):
@@ -194,6 +205,7 @@ async def test_a_new_service_never_takes_the_name_of_a_running_one(node):
         why = command(node, "why", own)
         check(f"{own} is missing: another service has the same host name: DEFAULT_GROUP@@{other}" in why, why)
     check("answer for neither public@@DEFAULT_GROUP@@Shop nor" in node.log_text(), "the log names both")
+    await_next_check(node)  # until then, a new stream gets what the earlier one has
     register(node, "shop", "10.0.0.3")
     newcomer = await watch(node, "shop")
     await asyncio.sleep(1)  # for responses that must not come
