@@ -7,9 +7,8 @@
 
 namespace nacre {
 
-/// When an actor should look at a deadline of the wall clock, on the steady clock. It also looks
-/// before the deadline, as the wall clock can be set, and afterwards, until its change is
-/// published.
+/// Returns the time of the next check of a wall clock deadline. Checks repeat before the deadline,
+/// because the wall clock can be set. They continue after it, until the change is published.
 /// @param deadline_ms since 1970
 inline steady_time next_look_at(std::int64_t deadline_ms, const node_clock& clock) {
   constexpr milliseconds interval{500};

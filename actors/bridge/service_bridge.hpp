@@ -70,8 +70,8 @@ private:
     steady_time next_login_check = never;
   };
 
-  /// Starts and ends links as operators have decided.
   void tick_after(milliseconds delay);
+  /// Starts and ends links as operators have decided.
   void update_links();
   void check_login(link& x);
   void read_names(link& x, steady_time now);

@@ -104,7 +104,7 @@ private:
   bool is_at_rest() const;
   /// Gives the core the current time. @returns false if it has to stand still
   bool advance_core(steady_time now);
-  /// From when the leader counts as ended, by the state of its links.
+  /// The time after which the leader counts as stopped, based on the state of its links.
   steady_time leader_ends() const;
   milliseconds outlasting_election(milliseconds usual) const;
 
@@ -326,7 +326,7 @@ private:
   std::optional<found_store> founding;
   /// The group that this node left, until its log is deleted from the disk.
   std::uint64_t left_group = 0;
-  /// A silent leader counts as lost from when it was last heard.
+  /// Starts at the last contact with the leader, not at the later election timeout.
   steady_time without_leader_since{};
   /// When this node recently lost the leadership without handing it over, while all nodes ran.
   std::deque<steady_time> lost_leaderships;

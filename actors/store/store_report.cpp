@@ -29,7 +29,7 @@ constexpr milliseconds beginning_patience{30'000};
 /// Each follower lags for a moment, and for longer under load or during an election.
 constexpr milliseconds lag_patience{3'000};
 
-/// How old a change may be when a node without a leader first hears of it.
+/// A node without a leader learns of changes from hellos, which can take about this long.
 constexpr milliseconds hearsay_age{1'000};
 
 /// On a full disk, some writes succeed between those that fail.

@@ -1,4 +1,4 @@
-// What the store does when time passes, and how long it sleeps.
+// The periodic work of the store, and the alarm that schedules it.
 #include <algorithm>
 
 #include "actors/cluster/client_loads.hpp"

@@ -1,4 +1,4 @@
-// What the actors of a cluster do without requests.
+// Counts the timer messages in an idle cluster.
 #include <doctest/doctest.h>
 
 #include <map>
