@@ -98,7 +98,7 @@ void ldap_keeper_state::ask_servers() {
       });
   }
   if (logins.size() > 0)
-    retry.set(self, now + ldap_queue_interval, now);
+    retry.set_after(self, ldap_queue_interval, now);
   if (running > 0)
     return; // its answer shows whether the servers work
   next_check <= now ? check_servers() : retry.set(self, next_check, now);

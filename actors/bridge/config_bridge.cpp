@@ -9,15 +9,12 @@ namespace nacre {
 void config_bridge_state::start(node_context_ptr ctx) {
   context = std::move(ctx);
   inbox.open(self->address());
-  tick_after(idle_bridge_interval);
+  timer.set_after(self, idle_bridge_interval, context->clock.steady());
 }
 
-void config_bridge_state::tick_after(milliseconds delay) {
-  auto now = context->clock.steady();
-  timer.set(self, now + delay, now);
+void config_bridge_state::on(const bridge_links_changed&) {
+  timer.set_after(self, bridge_interval, context->clock.steady());
 }
-
-void config_bridge_state::on(const bridge_links_changed&) { tick_after(bridge_interval); }
 
 void config_bridge_state::on(const timer_fired& msg) {
   if (!timer.rings(msg))
@@ -46,7 +43,8 @@ void config_bridge_state::on(const timer_fired& msg) {
       std::make_shared<const std::map<std::string, std::size_t>>(std::move(now)));
   }
   if (!state->links.empty())
-    tick_after(links.empty() ? idle_bridge_interval : bridge_interval);
+    timer.set_after(self, links.empty() ? idle_bridge_interval : bridge_interval,
+                    context->clock.steady());
 }
 
 void config_bridge_state::on(const compare_now& msg) {

@@ -37,8 +37,6 @@ private:
     std::unique_ptr<config_exchange> exchange;
   };
 
-  void tick_after(milliseconds delay);
-
   config_bridge_actor::pointer self;
   node_context_ptr context;
   bridge_inbox inbox;

@@ -56,12 +56,7 @@ service_bridge_state::link::link(service_bridge_state& of, bridge_link x,
 void service_bridge_state::start(node_context_ptr ctx) {
   context = std::move(ctx);
   inbox.open(self->address());
-  tick_after(bridge_interval);
-}
-
-void service_bridge_state::tick_after(milliseconds delay) {
-  auto now = context->clock.steady();
-  timer.set(self, now + delay, now);
+  timer.set_after(self, bridge_interval, context->clock.steady());
 }
 
 void service_bridge_state::update_links() {
@@ -89,7 +84,9 @@ void service_bridge_state::update_links() {
   }
 }
 
-void service_bridge_state::on(const bridge_links_changed&) { tick_after(bridge_interval); }
+void service_bridge_state::on(const bridge_links_changed&) {
+  timer.set_after(self, bridge_interval, context->clock.steady());
+}
 
 void service_bridge_state::on(const timer_fired& msg) {
   if (!timer.rings(msg))
@@ -98,9 +95,9 @@ void service_bridge_state::on(const timer_fired& msg) {
   if (is_ready)
     update_links();
   if (!links.empty())
-    tick_after(bridge_interval);
+    timer.set_after(self, bridge_interval, context->clock.steady());
   else if (!surveys.empty() || !context->bridges.state.get()->links.empty())
-    tick_after(idle_bridge_interval);
+    timer.set_after(self, idle_bridge_interval, context->clock.steady());
   std::erase_if(surveys, [](auto& x) { return x->is_over(); });
   auto missing = context->bridges.missing.take(!links.empty());
   if (!is_ready)
@@ -229,7 +226,8 @@ void service_bridge_state::on(const compare_now& msg) {
 
 void service_bridge_state::on(const survey_nacos& msg) {
   auto i = links.find(msg.link.name);
-  tick_after(idle_bridge_interval); // removes the survey when it is over
+  timer.set_after(self, idle_bridge_interval,
+                  context->clock.steady()); // removes the survey when it is over
   survey::start given{context, inbox, msg};
   switch (msg.what) {
     case survey_nacos::kind::check:

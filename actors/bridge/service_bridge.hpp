@@ -70,7 +70,6 @@ private:
     steady_time next_login_check = never;
   };
 
-  void tick_after(milliseconds delay);
   /// Starts and ends links as operators have decided.
   void update_links();
   void check_login(link& x);

@@ -83,7 +83,7 @@ void distro_load_state::arm() {
   if (loading)
     timer.set(self, patient_until, now);
   if (!wanted_parts.empty())
-    timer.set(self, now + full_link_wait, now);
+    timer.set_after(self, full_link_wait, now);
 }
 
 void distro_load_state::end(bool complete) {

@@ -264,7 +264,7 @@ void distro_peer_state::notify_children(bool open) {
 void distro_peer_state::schedule_tick() {
   auto now = context->clock.steady();
   if (!questions.empty())
-    timer.set(self, now + link_check_interval, now);
+    timer.set_after(self, link_check_interval, now);
   if (in_use)
     timer.set(self, heartbeat_due, now);
 }

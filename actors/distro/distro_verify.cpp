@@ -85,7 +85,7 @@ void distro_verify_state::send_listing() {
   if (!listing.buckets.empty())
     cluster.send(*peer, std::move(listing));
   if (auto now = context->clock.steady(); !to_list.empty())
-    timer.set(self, now + listing_interval, now);
+    timer.set_after(self, listing_interval, now);
 }
 
 void distro_verify_state::on(const verify_listing& msg) {

@@ -122,7 +122,7 @@ bool push_engine_state::push_to(const service_view& view, const subscriber_ptr& 
   auto try_again = [&](milliseconds delay) {
     auto now = context->clock.steady();
     tasks->submit_later(view.key, {false, {client}, changed_at}, now, delay);
-    timer.set(self, now + delay, now);
+    timer.set_after(self, delay, now);
   };
   if (std::ranges::all_of(who->clusters, is_withheld)) {
     try_again(doubt_check);

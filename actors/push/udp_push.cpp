@@ -35,7 +35,7 @@ void udp_push_state::send(const udp_push_task& task,
 void udp_push_state::arm() {
   auto now = context->clock.steady();
   if (table->pending() > 0 || !held.empty())
-    timer.set(self, now + check_interval, now);
+    timer.set_after(self, check_interval, now);
 }
 
 void udp_push_state::hand_back(const udp_push_task& task) {

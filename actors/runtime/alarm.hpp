@@ -32,6 +32,9 @@ public:
     self->delayed_send(self, at - now, Message{++number_});
   }
 
+  /// Like `set`, for a time that is `delay` from now.
+  void set_after(auto* self, milliseconds delay, steady_time now) { set(self, now + delay, now); }
+
   /// Whether `msg` belongs to the current setting. If so, the alarm is no longer set. Otherwise,
   /// ignore `msg`.
   bool rings(const auto& msg) {

@@ -49,7 +49,7 @@ xds_catalog_state::stream* xds_catalog_state::supervise(std::uint64_t id) {
   children.watch<xds_stream_state>(xds_stream_state::key_of(*client), actor);
   stream_of_actor[actor.id()] = id;
   auto now = context->clock.steady();
-  timer.set(self, now + xds_check_interval, now);
+  timer.set_after(self, xds_check_interval, now);
   return &(streams[id] = {std::move(client), {.stream = id}});
 }
 
@@ -135,7 +135,7 @@ void xds_catalog_state::on(const timer_fired& msg) {
   if (!timer.rings(msg) || streams.empty())
     return;
   auto now = context->clock.steady();
-  timer.set(self, now + xds_check_interval, now);
+  timer.set_after(self, xds_check_interval, now);
   // Clients keep their streams while the node loads data again.
   if (auto why = why_no_xds_clients(*context); why == obstacle::drained || why == obstacle::cut_off)
     for (auto& [id, x] : streams)
