@@ -21,12 +21,8 @@ change_cause health_cause(record_state state, const std::string& peer) {
                                                           : change_reason::beats_stopped);
 }
 
-/// How long a heartbeat counts. The metadata may set a delete timeout that is the shorter one.
-milliseconds fresh_term(const lease& x) {
-  return std::min(x.beat_timeout.load(), x.delete_timeout.load());
-}
-
-milliseconds fresh_term(const lease_terms& x) {
+/// `lease::first_timeout` for a client that has no lease here.
+milliseconds first_timeout_of(const lease_terms& x) {
   return milliseconds(std::min(x.beat_timeout_ms, x.delete_timeout_ms));
 }
 
@@ -62,11 +58,11 @@ merge_facts facts_of_heartbeats(const cluster_view& view, const std::string& fro
   auto responsible = view.responsible_for(client);
   facts.is_responsible = responsible == view.self();
   facts.sender_is_responsible = responsible == from;
-  auto term = fresh_term(lease_terms());
+  auto term = first_timeout_of(lease_terms());
   if (mine && is_alive(mine->state))
-    term = fresh_term(*mine->lease);
+    term = mine->lease->first_timeout();
   else if (!theirs.instances.empty())
-    term = fresh_term(lease_terms_of(theirs.instances.front().metadata));
+    term = first_timeout_of(lease_terms_of(theirs.instances.front().metadata));
   milliseconds their_idle(theirs.idle_ms);
   auto my_idle = mine ? idle_of(*mine->lease, now) : their_idle;
   // The same heartbeat seems a little later on each node that it passes.
@@ -133,7 +129,7 @@ void client_shard_state::merge(const std::string& from, instance_record& theirs,
                              {theirs.summary.version, theirs.summary.state}, facts);
   if (mine && !key.connection) {
     milliseconds idle(theirs.idle_ms);
-    if (is_fresh(theirs.summary.state, idle, fresh_term(*mine->lease))
+    if (is_fresh(theirs.summary.state, idle, mine->lease->first_timeout())
         || (facts.later == later_heartbeat::theirs
             && theirs.summary.state != record_state::removed))
       fetch_max(mine->lease->renewed, now - idle);

@@ -127,8 +127,7 @@ void client_table::put(const publication_ptr& x, steady_time now) {
   // A lease that is already known has its next check scheduled.
   bool has_check = before && before->lease == lease;
   if (!has_check && lease->client.kind == client_kind::ephemeral)
-    schedule_publisher(
-      lease, now + 1ms + std::min(lease->beat_timeout.load(), lease->delete_timeout.load()), now);
+    schedule_publisher(lease, now + 1ms + lease->first_timeout(), now);
 }
 
 void client_table::put(const subscriber_ptr& x, steady_time now) {
@@ -193,22 +192,22 @@ void client_table::check_publisher(const lease_ptr& x, steady_time now, const la
     return; // until `schedule_check`
   auto renewed = rules.term_starts(*x);
   auto idle = now - renewed;
-  auto beat_timeout = x->beat_timeout.load();
-  auto delete_timeout = x->delete_timeout.load();
+  auto first_timeout = x->first_timeout();
   // Nearly all clients send heartbeats in time, so return before the expensive look-up. A lease
   // that was removed from the table is no longer renewed and reaches the look-up after its timeout.
-  if (auto shorter = std::min(beat_timeout, delete_timeout); idle <= shorter)
-    return schedule_publisher(x, renewed + shorter + 1ms, now);
+  if (idle <= first_timeout)
+    return schedule_publisher(x, renewed + first_timeout + 1ms, now);
   if (!publishes(*x))
     return;
   if (!rules.checks_enabled || x->exempt)
     return schedule_publisher(x, now + check_interval_max, now);
+  auto beat_timeout = x->beat_timeout.load();
+  auto delete_timeout = x->delete_timeout.load();
   if (rules.expire_instance && idle > delete_timeout)
     lapses.push_back({lapse::kind::removed, x});
   else if (idle > beat_timeout && x->healthy)
     lapses.push_back({lapse::kind::unhealthy, x});
-  auto next =
-    renewed + (idle > beat_timeout ? delete_timeout : std::min(beat_timeout, delete_timeout));
+  auto next = renewed + (idle > beat_timeout ? delete_timeout : first_timeout);
   // If removal is switched off, a lease can be past all its timeouts. Check it again nevertheless.
   schedule_publisher(x, (next < now ? now + check_interval_max : next) + 1ms, now);
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <atomic>
 #include <cstdint>
 #include <functional>
@@ -31,6 +32,9 @@ struct lease : boost::intrusive_ref_counter<lease, boost::thread_safe_counter> {
     beat_timeout = short_span(x.beat_timeout_ms);
     delete_timeout = short_span(x.delete_timeout_ms);
   }
+
+  /// How long a heartbeat counts. The metadata may set a delete timeout that is the shorter one.
+  short_span first_timeout() const { return std::min(beat_timeout.load(), delete_timeout.load()); }
 
   // This order avoids padding.
   /// From the metadata of the instance, including overrides. So are both timeouts below.
