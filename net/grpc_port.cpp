@@ -26,10 +26,7 @@ grpc_port::~grpc_port() { stop(0ms); }
 
 void grpc_port::start() {
   listener_->start();
-  threads_.on_each([this](std::size_t i) {
-    if (i == 0)
-      tls_.start();
-  });
+  threads_.on_front([this] { tls_.start(); });
 }
 
 void grpc_port::take(std::size_t thread, stream_socket socket, connection_place place,

@@ -51,6 +51,14 @@ public:
   /// caller's thread runs the tasks. Must not be called on one of the threads.
   void on_each(const std::function<void(std::size_t)>& task);
 
+  /// Like `on_each`, for the first thread alone.
+  void on_front(const std::function<void()>& task) {
+    on_each([&](std::size_t i) {
+      if (i == 0)
+        task();
+    });
+  }
+
   /// Waits until everything in the queues of the threads has run. Must not be called on one of
   /// them.
   void drain() {

@@ -82,9 +82,7 @@ std::string tcp_listener::listen_failure(boost::system::error_code why) const {
 void tcp_listener::stop() {
   if (std::lock_guard guard(lock_); stopped_.exchange(true))
     return;
-  threads_.on_each([this](std::size_t i) {
-    if (i != 0)
-      return;
+  threads_.on_front([this] {
     boost::system::error_code ec;
     for (auto& x : entrances_) {
       // Closing resets the connections that the kernel has already accepted.

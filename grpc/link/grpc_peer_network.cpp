@@ -32,10 +32,7 @@ struct grpc_peer_network::links {
       common(dial_limits(limits), counters) {
     for (std::size_t i = 0; i < io.size(); ++i)
       workers.push_back(std::make_unique<http2_worker>(io.at(i), common));
-    io.on_each([this](std::size_t i) {
-      if (i == 0)
-        tls.start();
-    });
+    io.on_front([this] { tls.start(); });
   }
 
   /// Removes a link that has closed. Called on the link's thread.

@@ -77,10 +77,7 @@ http_server::~http_server() {
 
 void http_server::start() {
   listener_->start();
-  threads_.on_each([this](std::size_t i) {
-    if (i == 0)
-      tls_.start();
-  });
+  threads_.on_front([this] { tls_.start(); });
 }
 
 void http_server::watch_deadlines(worker& x) {
