@@ -314,7 +314,7 @@ lapse_rules client_shard_state::rules() const {
 }
 
 void client_shard_state::schedule_tick() {
-  is_resting = !table.has_checks() && !recovery && renewed_at_least != last_tick;
+  is_resting = !table.has_checks() && !recovery && !is_interrupted;
   auto now = context->clock.steady();
   timer.set(self, context->next_tick(now, is_resting ? resting_tick_interval : tick_interval), now);
 }
@@ -328,24 +328,23 @@ void client_shard_state::on(const timer_fired& msg) {
   schedule_tick();
 }
 
-bool client_shard_state::restart_terms_if_interrupted(steady_time now) {
+void client_shard_state::restart_terms_if_interrupted(steady_time now) {
   auto gap = now - std::exchange(last_tick, now);
   if (gap > tick_gap_max)
     logs::clients.warn("process-paused for {} ms: renewing all leases of shard {}", to_ms(gap),
                        index);
-  bool is_interrupted = gap > tick_gap_max || why_no_requests(*context) != obstacle::none;
+  is_interrupted = gap > tick_gap_max || why_no_requests(*context) != obstacle::none;
   if (is_interrupted)
     renewed_at_least = now;
   auto& cluster = context->cluster;
   bool misses_rounds = cluster && !cluster->now()->may_judge_clients();
   if (is_interrupted || misses_rounds)
     listens_since = now;
-  return is_interrupted;
 }
 
 bool client_shard_state::check_leases() {
   auto now = context->clock.steady();
-  bool is_interrupted = restart_terms_if_interrupted(now);
+  restart_terms_if_interrupted(now);
   if (recovery && now - recovery->asked >= recovery_retry)
     ask_registry();
   if (recovery || is_interrupted)

@@ -103,8 +103,8 @@ private:
   lease_ptr renewed_lease(const publication_ptr& known, const client_id& client,
                           const service_ref& service, const instance& what);
   /// Heartbeats that this node could not take don't count as missed: all leases start again after
-  /// a pause, and whenever the node refuses requests. @returns whether that is the case now
-  bool restart_terms_if_interrupted(steady_time now);
+  /// a pause, and whenever the node refuses requests. Sets `is_interrupted`.
+  void restart_terms_if_interrupted(steady_time now);
   /// Sets the alarm. Without leases to check, the shard only has to notice pauses.
   void schedule_tick();
   /// @returns whether more leases are due
@@ -169,6 +169,8 @@ private:
   alarm timer;
   /// The alarm is set later than `tick_interval`, because there was nothing to check.
   bool is_resting = false;
+  /// The node could not take heartbeats at the last tick, or there has been no tick yet.
+  bool is_interrupted = true;
   /// The view by which leases were last assigned to nodes. Null in a standalone node.
   cluster_view_ptr assigned_by;
   /// An assignment that has not reached all leases yet. The others are still assigned by `before`.
