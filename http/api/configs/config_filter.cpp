@@ -53,7 +53,7 @@ std::optional<found_line> config_filter::line_in(const config_entry& x) const {
 
 bool config_filter::has_text_outside_content(const config_entry& x) const {
   auto has_text = [&](const char* detail) { return text_.is_in(x.formal.detail(detail)); };
-  return text_.is_in(name_.assign(x.key.group).append("@@").append(x.key.data_id))
+  return text_.is_in(x.key.group + "@@" + x.key.data_id)
          || (!text_pattern_.empty() && passes_filter(x.key.data_id, text_pattern_))
          || (in_content_ && (has_text("desc") || has_text("config_tags") || has_text("appName")));
 }

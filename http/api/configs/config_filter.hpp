@@ -32,8 +32,6 @@ private:
   const std::string application_;
   const std::string tag_;
   const std::string type_;
-  /// A buffer, so that each name needs no allocation.
-  mutable std::string name_;
 };
 
 } // namespace nacre
