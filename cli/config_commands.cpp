@@ -72,8 +72,9 @@ void list_configs(call& c) {
   if (rows.size() == 0)
     c.require_namespace();
   c.show(json, rows);
-  if (c["--output"].empty() || c["--output"] == "table")
-    warn_of_missing_configs(c, rows.size() == 0 && text.empty() && !c.has("--group"));
+  bool is_whole_namespace = text.empty() && !c.has("--group");
+  if (is_whole_namespace && (c["--output"].empty() || c["--output"] == "table"))
+    warn_of_missing_configs(c, rows.size() == 0);
 }
 
 /// Prints the content without any change, so that it can be written to a file.

@@ -573,6 +573,7 @@ def test_missing_configurations_have_a_likely_cause(node):
             has("\n".join(rows), *(x for x in wanted if x != "optional"))
             check_equal(rows[-1].split()[::4], ["app", "-"], "an optional configuration")
             has(nacre(node, "configs", "list", "-n", "dev-id"), "warning: applications wait for SHOP2@@db.yml in dev")
+            check("warning" not in nacre(node, "configs", "list", "db", "-n", "dev-id"), "a search warns of other names")
             has(nacre(node, "configs", "clients", "app.yaml"), "missing")
             check_equal(set(problems(node)), set(), "problems")
         finally:
