@@ -1,4 +1,4 @@
-"""Measures the figures of docs/performance.md that compare.py does not measure.
+"""Measures the figures of docs/reference/performance.md that compare.py does not measure.
 
 start        how soon a node is ready, and its memory
 memory       memory per instance, also after queries

@@ -9,7 +9,7 @@ namespace nacre::cli {
 /// The manual page nacre(1), for `man`.
 std::string man_page(const command_table& table);
 
-/// The reference in docs/command-line.md.
+/// The reference in docs/reference/commands.md.
 std::string markdown_reference(const command_table& table);
 
 } // namespace nacre::cli

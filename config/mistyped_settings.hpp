@@ -6,8 +6,8 @@
 
 #include "config/options.hpp"
 
-/// Finds settings that were meant to set an option, but don't. docs/options.md has the rule. Pure,
-/// any thread.
+/// Finds settings that were meant to set an option, but don't. docs/reference/options.md has the
+/// rule. Pure, any thread.
 namespace nacre {
 
 /// Why a key that is no option has to stop the start. Empty if it is probably meant for Nacos,

@@ -1,4 +1,4 @@
-# A cluster of three nodes on one Docker host: see docs/container.md.
+# A cluster of three nodes on one Docker host: see docs/start/container.md.
 name: nacre
 
 x-node: &node
@@ -6,7 +6,7 @@ x-node: &node
   pull_policy: never # there is no public image
   restart: always
   stop_grace_period: 60s
-  env_file: .env # further options: docs/options.md
+  env_file: .env # further options: docs/reference/options.md
   environment:
     NACOS_SERVERS: nacre1:8848 nacre2:8848 nacre3:8848
     NACOS_AUTH_IDENTITY_KEY: x-nacre-node

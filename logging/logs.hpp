@@ -7,7 +7,7 @@
 
 /// The log of the node: one logger per subject, so that operators can change their levels
 /// separately. Each event starts with its name, followed by its object, as in
-/// `store-leader 10.0.0.1:8848 of term 3`. docs/log-events.md explains all events. Any thread.
+/// `store-leader 10.0.0.1:8848 of term 3`. docs/reference/log-events.md lists them. Any thread.
 namespace nacre::logs {
 
 /// Formats all events in one place. With spdlog's own functions, the compiler would repeat the code

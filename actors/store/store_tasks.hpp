@@ -47,7 +47,8 @@ struct checked_store {
 /// Reads everything like a starting node, and all contents of configurations.
 checked_store check_store(const std::filesystem::path& source);
 
-/// Writes the state as JSON, with one service per line. docs/backup.md describes the fields.
+/// Writes the state as JSON, with one service per line. docs/operations/backup.md describes the
+/// fields.
 void show_store(const std::filesystem::path& source, std::ostream& out);
 
 /// Writes a copy of a store to a new file. The file appears only when it is complete, checked and

@@ -45,7 +45,7 @@ struct store_facts {
   bool rival_has_majority = false;
 };
 
-/// The state of a store, as in `docs/cluster-reference.md`. The first value is the initial one.
+/// The state of a store, as in `docs/reference/failures.md`. The first value is the initial one.
 enum class store_standing : std::uint8_t {
   joining,
   current,

@@ -1,4 +1,4 @@
-# A nacre cluster with three nodes. docs/kubernetes.md explains how to install and operate it.
+# A nacre cluster with three nodes. docs/start/kubernetes.md explains how to install and operate it.
 ---
 # Gives each pod a name in DNS, by which the nodes find each other.
 apiVersion: v1
@@ -98,7 +98,7 @@ spec:
               app.kubernetes.io/instance: nacre
       containers:
         - name: nacre
-          image: nacre:0.3.0-dev # docs/container.md describes how to build it
+          image: nacre:0.3.0-dev # docs/start/container.md describes how to build it
           imagePullPolicy: IfNotPresent
           env:
             - name: MODE

@@ -1,4 +1,4 @@
-# A pod for `nacre restore`, with the volume and the user of nacre-0: see docs/kubernetes.md.
+# A pod for `nacre restore`, with the volume and the user of nacre-0: see docs/start/kubernetes.md.
 # It has no labels, so no service sends clients to it.
 apiVersion: v1
 kind: Pod

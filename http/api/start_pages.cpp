@@ -75,7 +75,7 @@ reply start_page(http_call& c, std::string_view port) {
     content += ": " + escaped(state.body);
   content +=
     ".</p>\n<p>This binary was built without the web console. To add it, install npm and build "
-    "nacre again, as docs/installation.md describes.</p>\n<table>\n";
+    "nacre again, as docs/start/installation.md describes.</p>\n<table>\n";
   struct {
     std::string_view path, about;
   } constexpr links[] = {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Starts nacre in a container with the variables and mounts of Nacos' image: see docs/container.md.
+# Starts nacre in a container with the variables and mounts of Nacos' image: see docs/start/container.md.
 # The path of this file in the image is that of Nacos' script, because some manifests call it.
 
 # They may call it with any shell.

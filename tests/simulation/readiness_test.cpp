@@ -1,4 +1,4 @@
-// Tests which callers a node serves in each state. See the table in docs/cluster-reference.md.
+// Tests which callers a node serves in each state. See the table in docs/reference/failures.md.
 #include <doctest/doctest.h>
 
 #include <list>

@@ -340,10 +340,10 @@ std::vector<log_event> logged_events() {
   return found;
 }
 
-/// The events in docs/log-events.md. Each subject is a heading, followed by a table.
+/// The events in docs/reference/log-events.md. Each subject is a heading, followed by a table.
 std::vector<log_event> explained_events() {
   std::vector<log_event> found;
-  std::ifstream in(nacre::test::repository() / "docs/log-events.md");
+  std::ifstream in(nacre::test::repository() / "docs/reference/log-events.md");
   std::string subject;
   for (std::string line; std::getline(in, line);) {
     if (line.starts_with("## "))
@@ -376,10 +376,11 @@ names reported_problems() {
   return found;
 }
 
-/// The same from the tables of docs/admin-api.md. Only rows with a meaning and a remedy count.
+/// The same from the tables of docs/reference/problems.md. Only rows with a meaning and a remedy
+/// count.
 names explained_problems() {
   names found;
-  std::ifstream in(nacre::test::repository() / "docs/admin-api.md");
+  std::ifstream in(nacre::test::repository() / "docs/reference/problems.md");
   std::string severity;
   for (std::string line; std::getline(in, line);) {
     if (line.empty())
@@ -469,7 +470,7 @@ TEST_CASE("the files for Kubernetes name this version") {
         != std::string::npos);
 }
 
-TEST_CASE("docs/log-events.md has all log events with their levels, and no others") {
+TEST_CASE("docs/reference/log-events.md has all log events with their levels, and no others") {
   auto logged = logged_events();
   auto explained = explained_events();
   CHECK(logged.size() > 80);
@@ -483,7 +484,7 @@ TEST_CASE("docs/log-events.md has all log events with their levels, and no other
       x.subject << ": " << x.name << " does not exist");
 }
 
-TEST_CASE("docs/admin-api.md has all problems of the status with their remedies, and no others") {
+TEST_CASE("docs/reference/problems.md has all problems with their remedies, and no others") {
   auto reported = reported_problems();
   auto explained = explained_problems();
   CHECK(reported.size() > 50);

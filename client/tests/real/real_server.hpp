@@ -35,7 +35,7 @@ inline bool is_at_least(int major, int minor) {
   return version >= std::pair(major, minor);
 }
 
-/// These versions check less, and have faults that docs/cpp-client.md lists.
+/// These versions check less, and have faults that docs/applications/cpp-client.md lists.
 inline bool is_early_version_2() { return is_at_least(2, 0) && !is_at_least(2, 3); }
 
 inline bool uses_http() { return variable("PROTOCOL") == "http" || !is_at_least(2, 0); }

@@ -4,7 +4,7 @@ import type { Collection, IsShown, Viewer } from "./plugins";
 
 const title = "Start here";
 
-/** The tour of docs/http-api.md, in its order. A browser test compares them. */
+/** The tour of docs/applications/tour.md, in its order. A browser test compares them. */
 const operationIds = [
   "loginV3",
   "registerInstanceClientV3",

@@ -1,4 +1,4 @@
-# There is no public image. docs/container.md describes how to build one.
+# There is no public image. docs/start/container.md describes how to build one.
 image:
   repository: nacre
   tag: "" # in quotes, or 1.10 becomes 1.1. Default: the chart's appVersion
@@ -8,7 +8,7 @@ imagePullSecrets: []
 replicas: 3
 
 # An existing secret with NACOS_AUTH_IDENTITY_KEY, NACOS_AUTH_IDENTITY_VALUE, NACOS_AUTH_ENABLE and,
-# for a new cluster, NACRE_AUTH_ADMIN_PASSWORD: docs/kubernetes.md.
+# for a new cluster, NACRE_AUTH_ADMIN_PASSWORD: docs/start/kubernetes.md.
 # Its other entries become environment variables too. Default: the name of the release.
 secret: ""
 
@@ -16,7 +16,7 @@ secret: ""
 tls:
   secret: "" # an existing secret with tls.crt and tls.key, as cert-manager creates it
 
-# TLS between the nodes: docs/kubernetes.md.
+# TLS between the nodes: docs/start/kubernetes.md.
 peerTls:
   secret: "" # an existing secret with tls.crt, tls.key and ca.crt
   compatibility: false # also accept nodes without TLS, while you enable it
@@ -34,12 +34,12 @@ serviceMonitor:
   labels: {} # those by which your Prometheus selects it
   tlsConfig: {} # with tls.secret: how Prometheus verifies the certificate
 
-# The alerts of docs/metrics.md, for this release. Needs serviceMonitor.enabled.
+# The alerts of docs/operations/monitoring.md, for this release. Needs serviceMonitor.enabled.
 prometheusRule:
   enabled: false
   labels: {} # those by which your Prometheus selects it
 
-# For programs without an SDK: docs/dns-xds.md.
+# For programs without an SDK: docs/applications/dns-xds.md.
 discovery:
   dns: false # on port 53 of the service RELEASE-dns
   xds: false # on port 18848 of the service for clients
@@ -48,7 +48,7 @@ discovery:
 # Domain of the Kubernetes cluster.
 domain: cluster.local
 
-# More environment variables. docs/options.md lists them. They take precedence over the secret.
+# More environment variables. docs/reference/options.md lists them. They take precedence over the secret.
 # Don't repeat a variable that the chart sets, such as NACRE_DATA_DIR: Helm 4 fails with "duplicate entries".
 env: []
 

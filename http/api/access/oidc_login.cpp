@@ -1,5 +1,5 @@
-// /v1/auth/oidc: the login of the web console at an OIDC provider. docs/company-logins.md has the
-// steps.
+// /v1/auth/oidc: the login of the web console at an OIDC provider.
+// docs/operations/company-logins.md has the steps.
 #include "actors/messages/access.hpp"
 #include "config/service_url.hpp"
 #include "http/api/access/access_call.hpp"

@@ -1,4 +1,4 @@
-"""The script and the Kubernetes hook of docs/deployments.md replace providers under calls: see README.md."""
+"""The script and the Kubernetes hook of docs/applications/deployments.md replace providers under calls: see README.md."""
 
 import pathlib
 import signal

@@ -132,7 +132,7 @@ class Spring2021(Spring):
 
 
 def dubbo_permissions_in_the_guide(role):
-    text = (ROOT / "docs/configurations.md").read_text(encoding="utf-8")
+    text = (ROOT / "docs/applications/configurations.md").read_text(encoding="utf-8")
     rows = re.finditer(r"^\| `public:(?P<resource>\S+)` \| `(?P<consumer>\w+)` \| `(?P<provider>\w+)` \|$", text, re.M)
     return [(x["resource"].replace("APP", f"stack-{role}"), x[role]) for x in rows]
 

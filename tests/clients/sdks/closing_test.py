@@ -226,7 +226,7 @@ class Site:
         return found
 
     def switch(self):
-        """As in docs/security.md. The applications work after each restart."""
+        """As in docs/operations/security.md. The applications work after each restart."""
         for node in self.nodes:
             self.nacre("drain", "--wait", node=node, timeout_s=DRAIN_ENDS_WITHIN_S)
             node.stop()

@@ -86,7 +86,7 @@ class Scene:
         eventually(attempt, OFFLINE_ENDS_WITHIN_S, f"{provider.address} is taken offline")
 
     def replace(self, provider, take_offline):
-        """The main steps of docs/deployments.md. These consumers have no cache to wait for."""
+        """The main steps of docs/applications/deployments.md. These consumers have no cache to wait for."""
         take_offline(provider)
         self.await_calls(1)  # a call in progress may have chosen its provider before the command
         provider.stop()

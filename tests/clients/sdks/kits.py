@@ -87,7 +87,7 @@ class Kit:
     # From the return of its node to the call of a listener.
     catches_up_within_s = 10
     # How many of its calls for one service may return no instances when all nodes have restarted.
-    # None: any number. docs/nacos-compatibility.md has the reasons.
+    # None: any number. docs/applications/sdks.md has the reasons.
     empty_lists_after_restart = 0
     # The environment variables of each further run in the restart test, by its name.
     variants = {}

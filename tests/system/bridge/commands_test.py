@@ -1,4 +1,4 @@
-"""An operator moves from Nacos to nacre with the commands of docs/migration.md. Another nacre plays Nacos."""
+"""An operator moves from Nacos to nacre with the commands of docs/migration/bridge.md. Another nacre plays Nacos."""
 
 import concurrent.futures
 

@@ -1,4 +1,4 @@
-"""A closed node stays closed behind the nginx of docs/console.md on its own machine."""
+"""A closed node stays closed behind the nginx of docs/operations/proxies.md on its own machine."""
 
 import sys
 
@@ -14,7 +14,7 @@ from tests.system.closed.world import MACHINE, READ, SECRET, check_refused, run_
 
 def answers_through_nginx(world, node):
     """By the name that the other host uses."""
-    [block] = blocks_in("console.md", "Behind a proxy")
+    [block] = blocks_in("operations/proxies.md", "Behind a proxy")
     port = PORTS.take()
     proxy = nginx.start(world.run, [node], f"listen {MACHINE}:{port};\n{block.replace('10.0.0.1:8848', node.address)}")
     answers = {host: world.stranger.send(port, "GET", READ.replace("/nacos/", "/registry/"), {"Host": f"{host}:{port}"})

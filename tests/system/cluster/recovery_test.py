@@ -1,4 +1,4 @@
-"""Nodes of a cluster return after failures, as docs/backup.md describes them."""
+"""Nodes of a cluster return after failures, as docs/operations/backup.md describes them."""
 
 import shutil
 import subprocess

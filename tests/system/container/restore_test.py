@@ -1,4 +1,4 @@
-"""Restores a backup with the commands of docs/container.md and docs/kubernetes.md, while a client reads at all nodes.
+"""Restores a backup with the commands of docs/start/container.md and docs/start/kubernetes.md, while a client reads at all nodes.
 
 The nodes have logins, and the commands inside the containers are real.
 This module does what the guides ask of docker and kubectl."""
@@ -199,13 +199,13 @@ def check_restore(engine, back_up, restore):
 
 
 def test_a_single_container(run, network):
-    back_up, restore, _ = blocks_in("container.md", "Restore a backup")
+    back_up, restore, _ = blocks_in("start/container.md", "Restore a backup")
     docker = Docker(run, network, ["nacre"], LOGINS)
     check_restore(docker, lambda: docker.follow(back_up), [restore])
 
 
 def test_compose(run, network):
-    back_up, _, restore = blocks_in("container.md", "Restore a backup")
+    back_up, _, restore = blocks_in("start/container.md", "Restore a backup")
     names = ["nacre1", "nacre2", "nacre3"]
     docker = Docker(run, network, names, {"NACOS_SERVERS": " ".join(f"{x}:8848" for x in names), **SECRET})
     check_restore(docker, lambda: docker.follow(back_up.replace("exec nacre", "compose exec nacre1")), [restore])
@@ -215,7 +215,7 @@ def test_a_statefulset(run, network):
     if not has_several_users():
         raise Unavailable("needs root")
     kubernetes = Kubernetes(run, network)
-    check_restore(kubernetes, kubernetes.back_up, blocks_in("kubernetes.md", "Restore a backup"))
+    check_restore(kubernetes, kubernetes.back_up, blocks_in("start/kubernetes.md", "Restore a backup"))
 
 
 def test(run):

@@ -1,4 +1,4 @@
-"""Real resolvers, proxies, Prometheus and gRPC clients follow a service on three nodes, as in docs/dns-xds.md."""
+"""Real resolvers, proxies, Prometheus and gRPC clients follow a service on three nodes, as in docs/applications/dns-xds.md."""
 
 import collections
 import concurrent.futures

@@ -28,7 +28,7 @@ class Row:
 
 def http_rows():
     topic = ""
-    for line in (ROOT / "docs/http-api.md").read_text(encoding="utf-8").splitlines():
+    for line in (ROOT / "docs/reference/http-api.md").read_text(encoding="utf-8").splitlines():
         if line.startswith("## "):
             topic = line[3:]
         elif line.startswith("| "):
@@ -56,7 +56,7 @@ class Switches:
         return [f"nacos.core.auth.{key}={str(x).lower()}" for key, x in values.items() if x is not None]
 
     def ask_for_login(self, row, port):
-        """The rule of docs/security.md."""
+        """The rule of docs/operations/security.md."""
         admin, console = (self.enabled if x is None else x for x in (self.admin, self.console))
         of_port = console if port == CONSOLE else self.enabled
         of_api = (admin if row.path.startswith("/v3/admin/")

@@ -38,10 +38,10 @@ CRON = re.compile(r"^0 3 \* \* \* root ")
 PROMPT = "$ "
 # These depend on what a node has learned from the others, so they are repeated until the output is right.
 REPEATABLE = ("nacre status", "nacre why", "nacre instances", "nacre connections", "nacre diff", "nacre drain")
-GUIDES = ("first-cluster.md", "services.md", "backup.md", "upgrading.md", "troubleshooting.md", "security.md",
-          "prompts-skills.md")
+GUIDES = ("start/first-cluster.md", "applications/services.md", "operations/backup.md", "operations/upgrading.md",
+          "operations/troubleshooting.md", "operations/security.md", "applications/ai-registry.md")
 # These enable authentication, or show calls without a login. So their first cluster is open, and has no users.
-WITHOUT_LOGINS = ("security.md", "prompts-skills.md")
+WITHOUT_LOGINS = ("operations/security.md", "applications/ai-registry.md")
 # Commands read it from the standard input.
 PASSWORD = "a-password"
 # Some changes take this long, for example until an instance without heartbeats is removed.
@@ -143,7 +143,7 @@ class Tester:
             self.run_on(name, [self.machines[x] for x in places], block, in_turn=where and where[1])
 
     def start_open_cluster(self):
-        page = "first-cluster.md"
+        page = "start/first-cluster.md"
         for block in blocks_in(page, "1. Configure the machines") + blocks_in(page, "2. Start the nodes"):
             self.run_on(page, self.machines, block.replace("nacos.core.auth.enabled=true", AUTH_OFF))
 
@@ -185,7 +185,7 @@ def run_guide(run, network, page):
         machines.append(Machine(host, name, run.new_folder(name), log, run.nacre, OTHER_PORT if number == 1 else PORT))
     tester = Tester(machines, run.options.show)
     try:
-        tester.run_on("installation.md", machines, "sudo systemctl start nacre")
+        tester.run_on("start/installation.md", machines, "sudo systemctl start nacre")
         tester.run_page(page)
     finally:
         # The next page has the same hosts.

@@ -9,7 +9,7 @@ from tests.harness.checks import check, check_equal
 from tests.harness.guides import blocks_in
 from tests.harness.program import ROOT, main, require
 
-(START,) = blocks_in("container.md", "A cluster with Docker Compose")
+(START,) = blocks_in("start/container.md", "A cluster with Docker Compose")
 ADDED = r"\nCLUSTER_SECRET=\w{48}\n+NACOS_AUTH_ENABLE=true\n+NACRE_AUTH_ADMIN_PASSWORD=\w{24}\n"
 
 
@@ -38,7 +38,7 @@ def test_a_new_cluster_gets_one_secret_and_logins(run):
 
 def test_the_nodes_get_no_addresses_of_mirrors(_run):
     compose = (ROOT / "deploy/compose.yaml").read_text()
-    (mirrors,) = blocks_in("container.md", "Mirrors")
+    (mirrors,) = blocks_in("start/container.md", "Mirrors")
     environment = compose.split("\n  environment:\n")[1].split("\n\n")[0]
     check_equal(re.findall(r'(?m)^    (\w+): ""$', environment), re.findall(r"(?m)^(\w+)=", mirrors), "blank variables")
 

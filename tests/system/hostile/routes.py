@@ -57,7 +57,7 @@ def read_sources():
 
 def paths():
     """Every path of the reference, with the context path, placeholders filled in."""
-    page = HTTP.parent / "docs" / "http-api.md"
+    page = HTTP.parent / "docs" / "reference/http-api.md"
     found = set(re.findall(r"`[A-Z]+ (/(?:v\d|nacre)/[^`]+)`", page.read_text(encoding="utf-8")))
     filled = {re.sub(r"\*|{[^}]*}", "DEFAULT_GROUP%40%40hostile", x) for x in found}
     return sorted(x if x.startswith("/nacre") else "/nacos" + x for x in filled)

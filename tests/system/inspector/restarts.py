@@ -36,7 +36,7 @@ def test_the_manual_shows_a_real_restart(site):
     after = actor(node, "distro-sync", peer.address)
     check_equal((after["restarts"], after["parent"]), (1, before["parent"]), after)
     check(f"supervisor {after['parent']} " in output and f"as actor {after['id']}:" in output, output)
-    page = (ROOT / "docs/inspecting-actors.md").read_text(encoding="utf-8")
+    page = (ROOT / "docs/operations/inspecting-actors.md").read_text(encoding="utf-8")
     check_equal(shape(output), shape(re.search(r"--restart\n(.*?)```", page, re.DOTALL)[1]), "the manual")
     site.provide(FIRST)
     check_equal(node.metric("nacre_actor_restarts_total"), 1, "the failures")

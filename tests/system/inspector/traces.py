@@ -248,7 +248,7 @@ def test_the_manual_shows_a_real_trace(site):
     site.provide(FIRST)
     await_change(node, FIRST, REGISTER, lambda owner: [x[:-2] for x in distro_ways(site, owner, REGISTER)])
     output = Command(node, "trace", SERVICE).ends().output()
-    for page in ("README.md", "docs/inspecting-actors.md"):
+    for page in ("README.md", "docs/operations/inspecting-actors.md"):
         shown = re.search(r"nacre trace shop\n(.*?)```", (ROOT / page).read_text(encoding="utf-8"), re.DOTALL)[1]
         # Verify may compare the nodes while the change is on its way, which adds steps.
         check(shown and all(x in shape(output) for x in shape(shown)), f"{page} differs from:\n{output}")

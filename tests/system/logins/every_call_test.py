@@ -22,7 +22,7 @@ from tests.system.logins.site_of_company import play
 
 def rows():
     """The method, the path, and whether the reference admits that it shows all names."""
-    for line in (ROOT / "docs/http-api.md").read_text(encoding="utf-8").splitlines():
+    for line in (ROOT / "docs/reference/http-api.md").read_text(encoding="utf-8").splitlines():
         for method, path in re.findall(r"`([A-Z]+) (/[^`]*)`", line.rpartition(" | ")[2]):
             yield method, path if path.startswith("/nacre") else f"/nacos{path}", "shows all names" in line
 

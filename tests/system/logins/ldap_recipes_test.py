@@ -1,4 +1,4 @@
-"""The recipes of docs/company-logins.md for OpenLDAP and Active Directory, with the console and the Java SDK."""
+"""The recipes of docs/operations/company-logins.md for OpenLDAP and Active Directory, with the console and the Java SDK."""
 
 import sys
 

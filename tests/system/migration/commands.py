@@ -1,4 +1,4 @@
-"""The person who types the commands of docs/migration.md."""
+"""The person who types the commands of docs/migration/bridge.md."""
 
 import os
 import re
@@ -57,5 +57,5 @@ class Operator:
         return output
 
     def check_that_all_commands_were_used(self):
-        in_guide = re.findall(r"nacre (bridge [a-z]+)", (ROOT / "docs/migration.md").read_text(encoding="utf-8"))
+        in_guide = re.findall(r"nacre (bridge [a-z]+)", (ROOT / "docs/migration/bridge.md").read_text(encoding="utf-8"))
         check_equal(set(in_guide) - self.used, set(), "commands of the guide that were not used")

@@ -1,4 +1,4 @@
-"""A site moves from real Nacos to nacre with the commands of docs/migration.md, while things fail: see README.md."""
+"""A site moves from real Nacos to nacre with the commands of docs/migration/bridge.md, while things fail: see README.md."""
 
 import itertools
 import os

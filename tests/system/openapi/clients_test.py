@@ -1,4 +1,4 @@
-"""Validators accept the OpenAPI document, and generated clients do the tour of docs/http-api.md."""
+"""Validators accept the OpenAPI document, and generated clients do the tour of docs/applications/tour.md."""
 
 import json
 import os

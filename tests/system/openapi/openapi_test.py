@@ -1,4 +1,4 @@
-"""The OpenAPI document against a real node, and the tour of docs/http-api.md."""
+"""The OpenAPI document against a real node, and the tour of docs/applications/tour.md."""
 
 import json
 import os

@@ -7,7 +7,7 @@ INTENDED = (
     # `casMd5` doesn't match: see the recordings `cas.json` and `admin-cas.json`.
     (500, r"POST /nacos/v1/cs/configs", r"^false$"),
     (500, r"POST /nacos/v(2|3/admin|3/console)/cs/config", r'"code":20005\b'),
-    # Only nacre has `casMd5` for deletions. docs/configurations.md promises the same answers as for a publish.
+    # Only nacre has `casMd5` for deletions. docs/applications/configurations.md promises the same answers as for a publish.
     (500, r"DELETE /nacos/v1/cs/configs", r"^false$"),
     (500, r"DELETE /nacos/v(2|3/admin|3/console)/cs/config(/beta|/gray)?", r'"code":20005\b'),
     # As in Nacos, for `show=all`.

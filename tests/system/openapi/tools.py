@@ -12,7 +12,7 @@ from tests.harness.program import require
 HERE = pathlib.Path(__file__).resolve().parent
 GENERATOR = "org.openapitools:openapi-generator-cli:7.27.0"
 REDOCLY = "@redocly/cli@2.101.1"
-# As in docs/http-api.md.
+# As in docs/applications/tour.md.
 GENERATOR_OPTIONS = {
     "python": [],
     "java": ["-p", "useSingleRequestParameter=true,disallowAdditionalPropertiesIfNotPresent=false"],

@@ -5,7 +5,7 @@ import textwrap
 
 from tests.harness.guides import blocks_in
 
-PAGE = "deployments.md"
+PAGE = "applications/deployments.md"
 
 
 def script_of_the_page():

@@ -81,7 +81,7 @@ class Site:
         """@param settings lines of .env
         @returns the exit status"""
         (self.clone / "deploy/.env").write_text(f"{settings}UNPATCHED=ON")  # no line end, as editors leave it
-        (start,) = blocks_in("container.md", "A cluster with Docker Compose")
+        (start,) = blocks_in("start/container.md", "A cluster with Docker Compose")
         execute("bash", "-e", "-c", start.replace("docker compose", ": "), cwd=self.clone)
         config = execute(self.run.options.compose, "config", "--format", "json", cwd=self.clone / "deploy")
         services = json.loads(config)["services"]
@@ -155,7 +155,7 @@ def check_changed_source(site):
 
 def check_update_of_the_system(site):
     site.publish_updates("wget")
-    site.change("docs/container.md", "nacre", "Nacre")  # leaves the package as it is
+    site.change("docs/start/container.md", "nacre", "Nacre")  # leaves the package as it is
     check_equal(site.downloads_of_build(), ["/debian-security/./wget_fixed.deb"], "downloads after an update")
     check(site.in_image("dpkg-query", "-W", "wget").endswith("+fixed"), "the image has the update")
 
@@ -163,11 +163,11 @@ def check_update_of_the_system(site):
 def check_update_of_the_binary(site):
     """A library, and a tool that the cache has."""
     site.publish_updates("libyaml-cpp-dev", "ninja-build")
-    site.change("docs/container.md", "nacre", "Nacre")
+    site.change("docs/start/container.md", "nacre", "Nacre")
     check("/debian-security/./ninja-build_fixed.deb" in site.downloads_of_build(), "the tool is upgraded")
     libraries = site.in_image("cat", "/usr/share/nacre/libraries.txt")
     check(re.search(r"yaml-cpp .*\+fixed", libraries), f"the binary lacks the update:\n{libraries}")
-    site.change("docs/container.md", "nacre", "Nacre")
+    site.change("docs/start/container.md", "nacre", "Nacre")
     check_equal([x for x in site.downloads_of_build() if not re.search("/(wget|ninja-build)_fixed", x)], [],
                 "downloads of the next build, besides the newer tools")
 

@@ -1,5 +1,5 @@
 """Installs the Debian package in new systems of this release, with a real systemd and no route to other machines.
-Uses, upgrades, removes and purges it, and replaces machines of a cluster with the commands of docs/backup.md.
+Uses, upgrades, removes and purges it, and replaces machines of a cluster with the commands of docs/operations/backup.md.
 The package of the previous release is this one with that release's program.
 
 Needs root, mmdebstrap and systemd-nspawn."""
@@ -143,7 +143,7 @@ def test_an_upgrade_that_would_close_the_node_is_refused(site):
         machine.reboot()
         check_serves(machine, site.run.options.previous)
 
-        machine.shell(blocks_in("upgrading.md", "Before you upgrade")[0])
+        machine.shell(blocks_in("operations/upgrading.md", "Before you upgrade")[0])
         machine.install(site.second)
         check_serves(machine, site.program)
 
@@ -256,7 +256,7 @@ def on_all(machines, action):
 def start_nodes(machines, package, authentication):
     """As the guide describes it, but with this line for the authentication."""
     network = machines[0].address.removesuffix("1")
-    configure = "".join(blocks_in("first-cluster.md", "1. Configure the machines"))
+    configure = "".join(blocks_in("start/first-cluster.md", "1. Configure the machines"))
     configure = configure.replace(DOCUMENTED, network).replace("SECRET", SECRET).replace(AUTH_ON, authentication)
     on_all(machines, lambda x: x.install(package))
     on_all(machines, lambda x: x.shell(configure))
@@ -266,7 +266,7 @@ def start_nodes(machines, package, authentication):
 def start_cluster(site, machines):
     """With users and one configuration. @returns a token"""
     start_nodes(machines, site.first, AUTH_ON)
-    create_users = blocks_in("first-cluster.md", "3. Create users")[0]
+    create_users = blocks_in("start/first-cluster.md", "3. Create users")[0]
     for command in create_users.splitlines():
         machines[0].shell(f"echo {PASSWORD} | {command}")
     await_health(machines[0])
@@ -286,7 +286,7 @@ def test_a_cluster_of_the_previous_release_is_upgraded_with_the_step(site):
         start_nodes(machines, site.previous, "")
         wait_for(lambda: first.request("POST", CONFIGS, **APP, content="1")[0] == 200, "a write")
         for machine in machines:
-            machine.shell(blocks_in("upgrading.md", "Before you upgrade")[0])
+            machine.shell(blocks_in("operations/upgrading.md", "Before you upgrade")[0])
         for machine in machines:
             output = machine.install(site.second)
             check("can be stopped" in output, f"the node was not drained: {output}")
@@ -325,7 +325,7 @@ def applications(machines, token):
 
 def set_up_replacement(site, remaining, machine):
     """The machine loses power after each command."""
-    save, set_up = blocks_in("backup.md", "Set up a replacement machine")
+    save, set_up = blocks_in("operations/backup.md", "Set up a replacement machine")
     remaining.shell(save)
     for file in (remaining.root / "root/nacre-etc.tar", site.first):
         shutil.copy(file, machine.root / "root")
@@ -340,7 +340,7 @@ def test_a_lost_machine_is_replaced(site):
             token = start_cluster(site, [first, second, third])
         with site.machine(3) as new, applications([first, second, new], token):
             set_up_replacement(site, first, new)
-            new.shell(blocks_in("backup.md", "One node is lost")[0])
+            new.shell(blocks_in("operations/backup.md", "One node is lost")[0])
             await_health(first)
             new.reboot()
 
@@ -350,8 +350,8 @@ def test_two_lost_machines_are_replaced(site):
         with site.machine(2) as second, site.machine(3) as third:
             token = start_cluster(site, [first, second, third])
         with site.machine(2) as second, site.machine(3) as third, applications([first, second, third], token):
-            stop, recover = blocks_in("backup.md", "More than half of the nodes are lost")
-            start = blocks_in("backup.md", "Restore the whole cluster")[-1].partition("\n")[2]  # without its first line
+            stop, recover = blocks_in("operations/backup.md", "More than half of the nodes are lost")
+            start = blocks_in("operations/backup.md", "Restore the whole cluster")[-1].partition("\n")[2]  # without its first line
             for machine in (second, third):
                 set_up_replacement(site, first, machine)
             on_all([first, second, third], lambda x: x.shell(stop))

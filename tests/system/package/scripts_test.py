@@ -58,7 +58,7 @@ def test_other_systems_get_only_advice(machine):
         (machine.programs / name).unlink()
     for script in ("run", "test"):
         text = machine.call(script, status=1)
-        check(text.startswith("These scripts need Debian") and text.endswith("docs/installation.md.\n"), text)
+        check(text.startswith("These scripts need Debian") and text.endswith("docs/start/installation.md.\n"), text)
 
 
 def test_a_taken_port_is_reported_before_the_first_build(machine):

@@ -126,7 +126,7 @@ def test_rpm(run):
 
 def test_archive(run):
     """With the commands of the guide."""
-    guide = (ROOT / "docs/installation.md").read_text()
+    guide = (ROOT / "docs/start/installation.md").read_text()
     commands = [x.removeprefix("sudo ") for x in guide.splitlines() if x.startswith(("sudo tar", "sudo /usr/local"))]
     check_equal(len(commands), 2, "commands in the guide")
     with debian(run, "bookworm", "--include=systemd") as machine:

@@ -1,4 +1,4 @@
-"""Follows the recipes of docs/company-logins.md word for word. Only hosts, domains, files and secrets differ."""
+"""Follows the recipes of docs/operations/company-logins.md word for word. Only hosts, domains, files and secrets differ."""
 
 import os
 import re
@@ -13,7 +13,7 @@ from tests.harness.program import ROOT
 class Guide:
     def __init__(self, run, replacements):
         self.run = run
-        self.text = (ROOT / "docs/company-logins.md").read_text(encoding="utf-8")
+        self.text = (ROOT / "docs/operations/company-logins.md").read_text(encoding="utf-8")
         for example, real in replacements.items():
             assert example in self.text, f"the guide lacks {example}"
             self.text = self.text.replace(example, real)

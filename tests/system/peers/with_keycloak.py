@@ -1,4 +1,4 @@
-"""OIDC of docs/company-logins.md, with Keycloak."""
+"""OIDC of docs/operations/company-logins.md, with Keycloak."""
 
 import base64
 import json

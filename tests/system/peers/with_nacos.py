@@ -1,4 +1,4 @@
-"""The bridge of docs/migration.md, with a real Nacos."""
+"""The bridge of docs/migration/bridge.md, with a real Nacos."""
 
 import contextlib
 import secrets

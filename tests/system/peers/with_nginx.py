@@ -32,7 +32,7 @@ def test_http_and_grpc_clients_work_through_nginx(run):
 def test_the_console_works_behind_nginx_as_in_its_guide(run):
     site = Site([run.node()], True)
     site.start()
-    guide = (ROOT / "docs/console.md").read_text(encoding="utf-8")
+    guide = (ROOT / "docs/operations/proxies.md").read_text(encoding="utf-8")
     example = re.search(r"^location /registry/ \{.*?^\}", guide, re.S | re.M)[0]
     example = example.replace("10.0.0.1:8848", site.nodes[0].address)
     without_host = re.sub(r".*proxy_set_header Host.*", "", example).replace("/registry/", "/plain/")

@@ -1,4 +1,4 @@
-"""LDAP of docs/company-logins.md, with Samba as Active Directory."""
+"""LDAP of docs/operations/company-logins.md, with Samba as Active Directory."""
 
 import json
 

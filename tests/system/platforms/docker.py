@@ -1,4 +1,4 @@
-"""The commands of docs/container.md, with a name of the test in place of `nacre`."""
+"""The commands of docs/start/container.md, with a name of the test in place of `nacre`."""
 
 import contextlib
 import re
@@ -63,8 +63,8 @@ def check_no_warning(log):
 
 
 def run_and_restore(docker):
-    _, start, probe, set_password = blocks_in("container.md", "Build and run")[0].replace("\\\n", "").splitlines()
-    back_up, restore, _ = blocks_in("container.md", "Restore a backup")
+    _, start, probe, set_password = blocks_in("start/container.md", "Build and run")[0].replace("\\\n", "").splitlines()
+    back_up, restore, _ = blocks_in("start/container.md", "Restore a backup")
     with docker.removing("docker rm -f nacre || true; docker volume rm nacre-data"):
         docker.run(start)
         docker.repeat_until_success(probe.replace("localhost", f"-f -m 10 {docker.host}"))
@@ -99,8 +99,8 @@ def stop_while_counting_pods(docker):
 
 
 def compose_and_restore(docker):
-    (start,) = blocks_in("container.md", "A cluster with Docker Compose")
-    back_up, _, restore = blocks_in("container.md", "Restore a backup")
+    (start,) = blocks_in("start/container.md", "A cluster with Docker Compose")
+    back_up, _, restore = blocks_in("start/container.md", "Restore a backup")
     with docker.removing("cd deploy; docker compose down --volumes"):
         docker.run(start)
         docker.password = docker.run("source deploy/.env; echo $NACRE_AUTH_ADMIN_PASSWORD").strip()

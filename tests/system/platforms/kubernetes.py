@@ -1,4 +1,4 @@
-"""The tasks of docs/kubernetes.md in a new namespace, while an application uses the cluster."""
+"""The tasks of docs/start/kubernetes.md in a new namespace, while an application uses the cluster."""
 
 import contextlib
 import json
@@ -25,7 +25,7 @@ CONTROL_S = 120
 
 def task(name):
     """The first command in a row of the guide's table."""
-    return re.search(rf"^\| {name} \| `([^`]*)`", (ROOT / "docs/kubernetes.md").read_text(), re.MULTILINE)[1]
+    return re.search(rf"^\| {name} \| `([^`]*)`", (ROOT / "docs/start/kubernetes.md").read_text(), re.MULTILINE)[1]
 
 
 class Release:
@@ -62,7 +62,7 @@ class Release:
             shutil.copytree(ROOT / CHART, chart)
 
     def set_option(self, name, value):
-        (script,) = blocks_in("kubernetes.md", "Change an option")
+        (script,) = blocks_in("start/kubernetes.md", "Change an option")
         self.run(re.sub(r'"NACRE_\w+":"\w+"', f'"{name}":"{value}"', script) + ROLLOUT)
 
     def await_healthy(self, pods=3):
@@ -103,14 +103,14 @@ class Release:
 
 
 def install(release, run):
-    create_secret, install_chart, *_ = blocks_in("kubernetes.md", "Install")[0].replace("\\\n", "").splitlines()
+    create_secret, install_chart, *_ = blocks_in("start/kubernetes.md", "Install")[0].replace("\\\n", "").splitlines()
     variables = ["NACRE_HEALTH_DENIED_NETWORKS=0.0.0.0/0,::/0", *run.options.variable]
     release.run(" ".join([create_secret, *(shlex.quote(f"--from-literal={x}") for x in variables)]))
     image = f"{release.repository} --set-string image.tag={release.tag}"
     release.run(install_chart.replace("registry.example.org/nacre", image))
     release.run(ROLLOUT)
     release.await_healthy()
-    show_password, add_user, allow = blocks_in("kubernetes.md", "Install")[1].splitlines()
+    show_password, add_user, allow = blocks_in("start/kubernetes.md", "Install")[1].splitlines()
     check(release.run(show_password).strip(), "the administrator has a password")
     password = secrets.token_hex(12)
     release.run(f"echo {password} | {add_user.replace(' -it ', ' -i ')}; {allow}")
@@ -154,7 +154,7 @@ def scale_up_and_down(release):
 
 
 def restore(release):
-    stop, *steps = blocks_in("kubernetes.md", "Restore a backup")
+    stop, *steps = blocks_in("start/kubernetes.md", "Restore a backup")
     pod = release.terminal.folder / "deploy/kubernetes/restore.yaml"
     pod.write_text(pod.read_text().replace("image: nacre ", f"image: {release.options.image} "))
     x = release.application
@@ -180,7 +180,7 @@ def enable_tls_between_nodes(release):
     files = authority.issue(f"DNS:*.nacre-headless.{release.namespace}.svc.cluster.local")
     for file, name in zip((*files, authority.file), ("tls.crt", "tls.key", "ca.crt"), strict=True):
         file.rename(folder / name)
-    release.run(*blocks_in("kubernetes.md", "TLS between nodes"))
+    release.run(*blocks_in("start/kubernetes.md", "TLS between nodes"))
     metrics = release.run("kubectl exec nacre-0 -- curl -sS localhost:8848/nacos/actuator/prometheus")
     check("\nnacre_certificate_invalid 0" in metrics, "the node has a valid certificate")
 

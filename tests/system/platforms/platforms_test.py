@@ -1,4 +1,4 @@
-"""Follows docs/container.md on a real Docker host, and docs/kubernetes.md in a real cluster.
+"""Follows docs/start/container.md on a real Docker host, and docs/start/kubernetes.md in a real cluster.
 
 It uses only the host and the cluster that you name, and removes only what it has created.
 

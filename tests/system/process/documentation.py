@@ -27,4 +27,4 @@ def test_the_documentation_lists_all_commands(node):
 def test_the_scripts_say_what_to_do_on_other_systems(_node):
     run = subprocess.run(["/bin/bash", ROOT / "scripts" / "packages", "cmake"], env={"PATH": "/nonexistent"},
                          capture_output=True, text=True, check=False)
-    check(run.returncode == 1 and "docs/installation.md" in run.stderr, run.stderr)
+    check(run.returncode == 1 and "docs/start/installation.md" in run.stderr, run.stderr)

@@ -44,7 +44,7 @@ def test_the_dashboard_the_alerts_and_the_documentation_use_series_that_exist(no
     alerts = (ROOT / "deploy/prometheus/nacre-alerts.yml").read_text()
     dashboard = json.loads((ROOT / "deploy/grafana/nacre.json").read_text())
     expressions = [x["expr"] for panel in dashboard["panels"] for x in panel.get("targets", ())]
-    documented = (ROOT / "docs/metrics.md").read_text()
+    documented = (ROOT / "docs/operations/monitoring.md").read_text()
     used = set(re.findall(r"\b(?:nacre|nacos)_[a-z_]+\b", "\n".join([alerts, documented, *expressions])))
     used = {re.sub("_(bucket|count|sum)$", "", x) if x not in known else x for x in used}
     check_equal(used - known, set(), "series that no node has")

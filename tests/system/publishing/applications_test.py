@@ -1,6 +1,6 @@
 """Rollouts to three Spring Boot and five Go applications, each on a host of its own, with three nodes.
 
-The check is the script in docs/safe-publishing.md."""
+The check is the script in docs/applications/safe-publishing.md."""
 
 import pathlib
 import signal
@@ -36,7 +36,7 @@ def content_of(release, workers="workers: 4"):
 
 
 def script_of_the_guide():
-    text = (ROOT / "docs/safe-publishing.md").read_text(encoding="utf-8")
+    text = (ROOT / "docs/applications/safe-publishing.md").read_text(encoding="utf-8")
     scripts = [x for _, x in blocks_of(text) if x.startswith("#!") and "/actuator/health" in x]
     check_equal(len(scripts), 1, "scripts for /actuator/health in the guide")
     return scripts[0]

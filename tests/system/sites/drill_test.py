@@ -1,4 +1,4 @@
-"""A disaster drill by docs/sites.md, with its commands and its times. `east` and the standby `west` have three nodes
+"""A disaster drill by docs/operations/sites.md, with its commands and its times. `east` and the standby `west` have three nodes
 each, with logins. Java 1.x, Java 2.x and Dubbo make calls, and a publisher writes, while `east` is lost and returns."""
 
 import math

@@ -1,4 +1,4 @@
-"""The two sites of docs/sites.md at the addresses that it shows, and an operator who types its commands."""
+"""The two sites of docs/operations/sites.md at the addresses that it shows, and an operator who types its commands."""
 
 import json
 import time

@@ -1,4 +1,4 @@
-"""Types the commands of docs/sites.md. The prompt of each names its site."""
+"""Types the commands of docs/operations/sites.md. The prompt of each names its site."""
 
 import re
 import subprocess
@@ -15,7 +15,7 @@ REPEATABLE = re.compile(r"nacre (sites$|sites check|why|status|instances|configs
 
 
 def page():
-    return (ROOT / "docs/sites.md").read_text(encoding="utf-8")
+    return (ROOT / "docs/operations/sites.md").read_text(encoding="utf-8")
 
 
 def commands_of(section):

@@ -1,4 +1,4 @@
-"""Operators join sites of real nodes, with the commands of docs/sites.md."""
+"""Operators join sites of real nodes, with the commands of docs/operations/sites.md."""
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.program import main, require

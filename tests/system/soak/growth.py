@@ -16,7 +16,7 @@ MIB = 2**20
 INTERVAL_S = 3
 TABLE_ROWS = 12
 ESTABLISHED = "01"
-# docs/admin-api.md. No option lowers it, so these files are compared with it, and left out of the data folder's size.
+# docs/reference/admin-api.md. No option lowers it, so these files are compared with it, and left out of the data folder's size.
 SERVICE_HISTORY_MIB = 4
 
 Sample = collections.namedtuple("Sample", "at pid memory threads descriptors folder service_history wal")

@@ -8,7 +8,7 @@ from tests.system.sites.applications import START_S
 from tests.system.sites.site import RECOVERY_S
 from tests.system.soak.writers import Configurations
 
-# docs/cluster-reference.md: the longest time that a stopped instance stays listed, and one query of a 1.x consumer.
+# docs/reference/failures.md: the longest time that a stopped instance stays listed, and one query of a 1.x consumer.
 INSTANCES_S = 190 + 10
 # Of each writer between two checks, so that histories fill up as early on a slow machine.
 PUBLISHES_MIN = 30

@@ -1,4 +1,4 @@
-# The project of a user, as docs/cpp-client.md describes it. With `NACRE_URL`, it downloads the
+# The project of a user, as docs/applications/cpp-client.md describes it. With `NACRE_URL`, it downloads the
 # library, otherwise it uses an installed one.
 cmake_minimum_required(VERSION 3.18)
 project(shop LANGUAGES CXX)

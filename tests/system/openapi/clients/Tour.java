@@ -9,7 +9,7 @@ import org.openapitools.client.api.InstancesApi;
 import org.openapitools.client.api.ListenersOfConfigurationsApi;
 import org.openapitools.client.api.LoginApi;
 
-/** The tour of docs/http-api.md with a generated client. usage: Tour URL PASSWORD */
+/** The tour of docs/applications/tour.md with a generated client. usage: Tour URL PASSWORD */
 public class Tour {
   static final String IP = "10.0.0.1";
   static final String GROUP = "DEFAULT_GROUP";

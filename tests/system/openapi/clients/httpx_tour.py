@@ -1,4 +1,4 @@
-"""The tour of docs/http-api.md with a client from openapi-python-client. usage: httpx_tour.py URL PASSWORD"""
+"""The tour of docs/applications/tour.md with a client from openapi-python-client. usage: httpx_tour.py URL PASSWORD"""
 
 import sys
 import threading

@@ -1,4 +1,4 @@
-"""The tour of docs/http-api.md with a generated client. usage: tour.py URL PASSWORD"""
+"""The tour of docs/applications/tour.md with a generated client. usage: tour.py URL PASSWORD"""
 
 import sys
 import threading

@@ -59,8 +59,8 @@ std::string reference() {
 } // namespace
 
 // With UPDATE_DOCS=1 in the environment, this writes the page instead.
-TEST_CASE("docs/http-api.md lists all calls") {
-  const std::string path = test::repository() / "docs/http-api.md";
+TEST_CASE("docs/reference/http-api.md lists all calls") {
+  const std::string path = test::repository() / "docs/reference/http-api.md";
   std::ifstream in(path);
   std::string page{std::istreambuf_iterator<char>(in), {}};
   auto begin = page.find("\n## Instances\n");

@@ -27,7 +27,7 @@ TEST_CASE("without the web console, the start page shows how to add it, and if t
       CHECK(page.content_type == "text/html;charset=utf-8");
       auto text = body_of(page);
       CHECK(text.find("is ready") != text.npos);
-      CHECK(text.find("docs/installation.md") != text.npos);
+      CHECK(text.find("docs/start/installation.md") != text.npos);
       CHECK(text.find("href=\"" + context_path + "/v1/console/health/readiness\"") != text.npos);
     }
     CHECK(node.get("/").status == 200);
