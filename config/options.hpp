@@ -253,7 +253,7 @@ struct cluster_options : grpc_tls_options {
   milliseconds extra_election_time() const { return election_timeout - least_election_timeout; }
 
   /// Extends a time that is meant to outlast an election with the least timeout: the wait for the
-  /// leader, and up to two rounds.
+  /// leader, and two rounds of average length.
   milliseconds outlasting_election(milliseconds usual) const {
     return usual + 4 * extra_election_time();
   }

@@ -42,6 +42,7 @@ core::core(settings how, stored_member stored, steady_time now)
   if (!holds(rule::remember_term))
     vote_ = {log_.last().term, nobody};
   stored_vote_ = vote_;
+  led_term_ = vote_.term;
   persisted_ = log_.last_index();
   commit_ = std::clamp(stored.commit, commit_, persisted_);
   stored_commit_ = commit_;
@@ -57,7 +58,7 @@ void core::tick(steady_time now) {
   if (!leads()) {
     if (!has_active_leader())
       lose_leader();
-    auto round = how_.election_max + how_.extra_vote_time;
+    auto round = how_.election_max + extra_vote_time();
     auto due = yields_ ? election_due_ + 2 * round : election_due_;
     if (leader_ == nobody && now >= due) {
       reset_election_timer();

@@ -32,6 +32,8 @@ struct settings {
   milliseconds election_max{600};
   /// Added to that time once a member has voted, because votes wait for the disks.
   milliseconds extra_vote_time{0};
+  /// Each failed vote adds `election_min` to the time of the next one, at most this often.
+  std::uint64_t backoffs_max = 3;
   /// Maximum size of the entries in one request.
   std::size_t request_bytes_max = 512 * 1024;
   /// Maximum number of unanswered requests to one member.
@@ -193,6 +195,7 @@ public:
 private:
   // --- elections, in election.cpp ---
   bool may_campaign() const;
+  milliseconds extra_vote_time() const;
   void reset_election_timer(milliseconds extra = {});
   void become_follower(std::uint64_t term, member_id leader);
   void campaign(bool pre, bool forced);
@@ -249,6 +252,8 @@ private:
 
   raft::role role_ = role::follower;
   member_id leader_ = nobody;
+  /// The last term in which this member knew a leader, or that of its start.
+  std::uint64_t led_term_ = 0;
   vote_state vote_;
   raft::log log_;
   /// Invariant: `applied_` <= `commit_` <= `log_.last_index()`.

@@ -8,6 +8,13 @@ namespace nacre::raft {
 /// it may be the only member with that entry, so no other could be elected (§4.2.2).
 bool core::may_campaign() const { return log_.had_voter_since(commit_, how_.self); }
 
+/// Votes that keep failing may be too short for the disks. All members see the same terms pass, so
+/// they back off together.
+milliseconds core::extra_vote_time() const {
+  auto failed = std::min(std::max(vote_.term, led_term_ + 1) - led_term_ - 1, how_.backoffs_max);
+  return how_.extra_vote_time + static_cast<std::int64_t>(failed) * how_.election_min;
+}
+
 void core::reset_election_timer(milliseconds extra) {
   auto spread = static_cast<std::uint64_t>((how_.election_max - how_.election_min + extra).count());
   election_due_ = now_ + how_.election_min + extra
@@ -45,7 +52,7 @@ void core::campaign(bool pre, bool forced) {
   role_ = pre ? role::pre_candidate : role::candidate;
   if (!pre) {
     vote_ = {vote_.term + 1, how_.self};
-    reset_election_timer(how_.extra_vote_time);
+    reset_election_timer(extra_vote_time());
   }
   vote_request ask{pre, forced, log_.last()};
   for (auto to : log_.members().voters) {
@@ -84,6 +91,7 @@ void core::count_votes() {
 void core::become_leader() {
   role_ = role::leader;
   leader_ = how_.self;
+  led_term_ = vote_.term;
   votes_.clear();
   progress_.clear();
   term_began_ = log_.last_index() + 1;
@@ -137,7 +145,7 @@ bool core::observe_term(const message& x) {
     become_follower(x.term, nobody);
   else
     vote_ = {x.term, nobody};
-  election_due_ += how_.extra_vote_time; // the candidate of that term may still wait for its disk
+  election_due_ += extra_vote_time(); // the candidate of that term may still wait for its disk
   return true;
 }
 
@@ -154,7 +162,7 @@ void core::on(const message& from, const vote_request& x) {
     return;
   }
   vote_.vote = from.from;
-  reset_election_timer(how_.extra_vote_time);
+  reset_election_timer(extra_vote_time());
   vote_answer yes{false, true};
   if (holds(rule::answer_after_vote_persists))
     send_when_persisted(from.from, yes);

@@ -14,6 +14,7 @@ void core::follow_leader(member_id from) {
   if (role_ != role::follower)
     become_follower(vote_.term, from);
   leader_ = from;
+  led_term_ = vote_.term;
   leader_confirmed_ = now_;
 }
 

@@ -280,7 +280,34 @@ TEST_CASE("on slow machines, a pre-vote is repeated soon, and only a vote gets m
   CHECK(requests_at(11'800) == 2);
   x.step({2, 1, 2, vote_answer{true, false}}); // the other member stands in term 2
   CHECK(requests_at(17'000) == 0);
-  CHECK(requests_at(17'400) == 2);
+  CHECK(requests_at(17'700) == 2);
+}
+
+TEST_CASE("each failed vote gives the next one more time, until there is a leader") {
+  settings how;
+  how.self = 1;
+  core x(how, stored_member{{}, {}, {{1, 2, 3}, {}}, {}, 0}, at(0));
+  std::int64_t now = 0;
+  auto time_until_pre_vote = [&] {
+    auto began = now;
+    while (x.role() != role::pre_candidate)
+      x.tick(at(++now));
+    return now - began;
+  };
+  auto check_vote_lasts = [&](std::int64_t least) {
+    x.step({2, 1, x.term() + 1, vote_answer{true, true}});
+    REQUIRE(x.role() == role::candidate);
+    auto time = time_until_pre_vote();
+    CHECK(time >= least);
+    CHECK(time <= 2 * least);
+  };
+  time_until_pre_vote();
+  for (std::int64_t least : {300, 600, 900, 1'200, 1'200, 1'200})
+    check_vote_lasts(least);
+  x.step({2, 1, x.term() + 1, append_request{}});
+  REQUIRE(x.role() == role::follower);
+  time_until_pre_vote();
+  check_vote_lasts(300);
 }
 
 TEST_CASE("a voter that wrongly takes its leader for dead deposes nobody") {
