@@ -1,7 +1,7 @@
 """Runs the commands in the guides of docs/ on three machines, and compares their output.
 
 Each machine is a network namespace with its own /etc and /var/lib, and a running node as after an installation. The
-scripts in `commands/` replace `sudo` and `systemctl`, and hide the data folder from `nacre` unless it runs with
+scripts in `commands/` replace `sudo`, `systemctl` and `scp`, and hide the data folder from `nacre` unless it runs with
 `sudo`. HTML comments in a page say what to do with the next block:
 
   <!-- on 1 2 3 -->           run it on these machines at the same time. Default: on machine 1
@@ -10,13 +10,14 @@ scripts in `commands/` replace `sudo` and `systemctl`, and hide the data folder 
   <!-- after PAGE -->         at the top of a page: run the commands of that page first
 
 The node of the first machine has another port than in the pages, so that their commands have to find it. A line for
-cron is run as a command.
+cron is run as a command. The guide to TLS is run as a part of the guide to a first cluster.
 
 In a block with output, each command starts with `$ `, and the lines after it are its expected output. `…` stands for
 any text, and each number for any other. A block without prompts has only commands, unless its language is `json` or
 `properties`. With --show, the output is printed, to write it into a page."""
 
 import concurrent.futures
+import itertools
 import os
 import pathlib
 import re
@@ -38,8 +39,10 @@ CRON = re.compile(r"^0 3 \* \* \* root ")
 PROMPT = "$ "
 # These depend on what a node has learned from the others, so they are repeated until the output is right.
 REPEATABLE = ("nacre status", "nacre why", "nacre instances", "nacre connections", "nacre diff", "nacre drain")
-GUIDES = ("start/first-cluster.md", "applications/services.md", "operations/backup.md", "operations/upgrading.md",
-          "operations/troubleshooting.md", "operations/security.md", "applications/ai-registry.md")
+FIRST_CLUSTER, TLS = "start/first-cluster.md", "operations/tls.md"
+GUIDES = (FIRST_CLUSTER, TLS, "applications/services.md", "operations/cluster.md", "operations/backup.md",
+          "operations/upgrading.md", "operations/troubleshooting.md", "operations/security.md",
+          "applications/ai-registry.md")
 # These enable authentication, or show calls without a login. So their first cluster is open, and has no users.
 WITHOUT_LOGINS = ("operations/security.md", "applications/ai-registry.md")
 # Commands read it from the standard input.
@@ -58,7 +61,7 @@ class Machine:
         self.folder = folder
         self.port = port
         self.nacre = nacre
-        for name in ("etc/nacre", "lib", "backups", "bin", "home"):
+        for name in ("etc/nacre", "lib", "backups", "bin", "home", "homes"):
             (folder / name).mkdir(parents=True)
         for name in ETC:
             source = pathlib.Path("/etc", name)
@@ -122,6 +125,16 @@ def commands_of(block):
     return commands
 
 
+def first_cluster_with_tls(tls):
+    """Both pages in the order in which a reader follows them, with the change that the first one asks for."""
+    first = (ROOT / "docs" / FIRST_CLUSTER).read_text()
+    change = re.search(r"With TLS, replace `(.*?)` with `(.*?)`", first)
+    check(change, f"{FIRST_CLUSTER} doesn't say how to use curl with TLS")
+    configure, start = first.replace(f"curl {change[1]}", f"curl {change[2]}").split("## 2. Start the nodes\n")
+    set_up, connect = tls.split("## Clients\n")
+    return configure + set_up + start + connect
+
+
 class Tester:
     def __init__(self, machines, shows):
         self.machines = machines
@@ -131,7 +144,9 @@ class Tester:
 
     def run_page(self, name):
         text = (ROOT / "docs" / name).read_text()
-        if name in WITHOUT_LOGINS:
+        if name == TLS:
+            text = first_cluster_with_tls(text)
+        elif name in WITHOUT_LOGINS:
             self.start_open_cluster()
         elif before := re.match(r"<!-- after (\S+) -->", text):
             self.run_page(before[1])
@@ -143,7 +158,7 @@ class Tester:
             self.run_on(name, [self.machines[x] for x in places], block, in_turn=where and where[1])
 
     def start_open_cluster(self):
-        page = "start/first-cluster.md"
+        page = FIRST_CLUSTER
         for block in blocks_in(page, "1. Configure the machines") + blocks_in(page, "2. Start the nodes"):
             self.run_on(page, self.machines, block.replace("nacos.core.auth.enabled=true", AUTH_OFF))
 
@@ -183,6 +198,8 @@ def run_guide(run, network, page):
         name = f"machine{number}"
         log = run.log(f"{pathlib.Path(page).stem}-{name}")
         machines.append(Machine(host, name, run.new_folder(name), log, run.nacre, OTHER_PORT if number == 1 else PORT))
+    for machine, other in itertools.product(machines, repeat=2):
+        (machine.folder / "homes" / other.host.address).symlink_to(other.folder / "home")  # for scp
     tester = Tester(machines, run.options.show)
     try:
         tester.run_on("start/installation.md", machines, "sudo systemctl start nacre")
@@ -201,7 +218,7 @@ def add_options(parser):
 
 
 def test(run):
-    require("curl", "mount", "setpriv", "unshare")
+    require("curl", "mount", "openssl", "setpriv", "unshare")
     network = Network(3)
     report = Report()
     for page in run.options.pages:
