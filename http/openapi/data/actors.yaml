@@ -118,41 +118,84 @@ schemas:
     type: object
     properties:
       at: {type: integer, format: int64}
-      what: {type: string}
-      why: {type: string, description: The reason as a stable code.}
-      reason: {type: string}
+      what:
+        type: string
+        description: >-
+          For instances: `registered`, `updated`, `removed`, `unhealthy`, `healthy`, `offline`, `online`, `weight` or
+          `metadata`. Otherwise: `subscribed`, `unsubscribed`, `rebuilt`, `service created`, `service removed`, `service
+          settings`, `cluster settings`, `site used` or `site unused`.
+      why:
+        type: string
+        description: >-
+          The reason as a stable code for scripts. It equals `reason`, except for `beats stopped` (`heartbeats
+          stopped`), `peer lost` (`node lost`) and `a persistent instance was agreed on` (`service became persistent`).
+      reason:
+        type: string
+        description: |-
+          - `request`: a client or operator requested the change.
+          - `beat`: a heartbeat registered an unknown instance.
+          - `heartbeats stopped`: there was no heartbeat for 15 s (unhealthy) or 30 s (removed).
+          - `queries stopped`: a UDP subscriber sent no query for 30 s.
+          - `connection closed`, `connection silent`: the gRPC connection closed, or stopped responding.
+          - `probe`: a health check found the change.
+          - `peer`: another node reported the change.
+          - `node lost`: the client's node was lost.
+          - `override ended`: an override expired.
+          - `sites`: callers started or stopped using the site in `instances`.
+          - `restart`: the node rebuilt the service after an internal error, without losing data.
+          - `service became persistent`: its ephemeral instances are now hidden.
+          - `list repaired`: the list differed from the client's registration.
       client: {type: string}
-      cluster: {type: string}
+      cluster: {type: string, description: Only for `cluster settings`.}
       instances: {type: array, items: {type: string}}
-      by: {type: string, description: "Who sent or reported the change, if not the client."}
+      by:
+        type: string
+        description: Who sent the request on a client's behalf, or the node that reported the change.
 
 operations:
   - routes:
       GET /nacre/admin/actors: listActors
+    description: Actors that are not running come first. Their `mailboxLength`, `messagesHandled` and `ageMs` are 0.
     parameters: [kind, key, parent, offset, limit]
     returns: {$ref: ActorList}
   - routes:
       GET /nacre/admin/actors/{id}: getActor
+    description: >-
+      Callers who may not read all namespaces see no connections and no texts of exceptions, and see details only of
+      their own services.
     parameters: [id!]
     returns: {$ref: Actor}
   - routes:
       POST /nacre/admin/actors/{id}/restart: restartActor
+    description: >-
+      The status is 409 if the restart is refused. It is 503 if there is no new actor after 3 to 4 s, and the actor may
+      then still fail later. `node` works for all kinds except `distro-peer`, whose link would carry the response.
     parameters: [id!]
     returns: {$ref: ActorRestart}
   - routes:
       GET /nacre/admin/actors/tree: getActorTree
+    description: >-
+      Lists at most eight services and eight connections: those that have failed in the last ten minutes, and the
+      busiest recent ones. `groups` counts all actors.
     returns: {$ref: ActorTree}
   - routes:
       GET /nacre/admin/actors/messages: listActorMessages
+    description: The totals cover the node's `uptimeMs`.
     returns: {$ref: ActorMessages}
   - routes:
       GET /nacre/admin/services/{service}/history: getServiceHistory
+    description: >-
+      If several gRPC clients have the same instance, as after a move to another node, only its last removal is
+      recorded. With `node=all`, the answers show when each node applied a change.
     parameters: [service.path!, namespaceId]
     returns: {$ref: ServiceHistory}
   - routes:
       GET /nacre/admin/cluster: getCluster
+    returns: {$ref: ClusterView}
   - routes:
       GET /nacre/admin/cluster/diff: compareServiceOnNodes
     parameters: [service!, groupName, namespaceId]
+    returns: {$ref: ServiceComparison}
   - routes:
       GET /nacre/admin/cluster/differing: listDifferingServices
+    returns: {$ref: DifferingServices}

@@ -39,7 +39,9 @@ schemas:
       canMove: {type: boolean, description: Whether applications can move in either direction.}
       canStop:
         type: boolean
-        description: Whether Nacos can be stopped once the move is `finished`. Only in `getBridgeVerdict`.
+        description: >-
+          Whether Nacos can be stopped once the move is `finished`. False if `nacosStopped`, because only the link may
+          be broken. Only in `getBridgeVerdict`.
       nacosStopped:
         type: boolean
         description: The move is finished, and no server of Nacos answers. Only in `getBridgeVerdict`.
@@ -53,7 +55,11 @@ schemas:
       servers: {type: array, items: {type: string}}
       username: {type: string}
       paused: {type: boolean}
-      finished: {type: boolean, description: Whether `takeOverBridgeInstances` has succeeded.}
+      finished:
+        type: boolean
+        description: >-
+          Whether `takeOverBridgeInstances` has succeeded. In `getBridgeVerdict`, it is false again while Nacos has
+          persistent instances that nacre has not taken over.
       openError: {type: string, description: "What a node admits although Nacos refuses it, or empty."}
       openWarning: {type: string, description: The same with `nacre.auth.allow-open-bridges`.}
       leader: {type: string, description: "The node that compares both sides, or empty."}
@@ -73,6 +79,7 @@ schemas:
       failedConfigurations: {type: integer}
       keptConfigurations: {type: integer, description: Those that Nacos has removed since the move was finished.}
       missingNodes: {$ref: MissingNodes}
+      nodes: {$ref: NodeAnswers}
     example:
       name: nacos
       canMove: true
@@ -84,8 +91,8 @@ schemas:
   Bridges:
     type: object
     properties:
-      diskFails: {type: boolean}
-      bridges: {type: array, items: {type: object}, description: What this node does for each bridge.}
+      diskFails: {type: boolean, description: Whether this node can't write to its disk.}
+      bridges: {type: array, items: {$ref: BridgeState}, description: What this node does for each bridge.}
       nodes: {$ref: NodeAnswers}
       joined:
         type: object
@@ -93,7 +100,16 @@ schemas:
         properties:
           bridges: {type: array, items: {$ref: BridgeVerdict}}
           missingNodes: {$ref: MissingNodes}
-    example: {diskFails: false, bridges: []}
+    example:
+      {diskFails: false, bridges: [{name: nacos, servers: ["http://10.0.9.1:8848"], username: nacos, paused: false,
+       finished: false, services: {overrides: [], overridesFound: 0, dropped: [], connected: true,
+       server: "http://10.0.9.1:8848", problem: "", fromNacos: 1, toNacos: 0, waitingLists: 0, waitingPublications: 0,
+       delayMs: 0, doubtfulRemovals: [], refused: [], rejected: [], comparison: {at: 1799427778261, ageMs: 25387,
+       instancesInNacos: 7, found: 0, unconfirmed: 0, differences: [], keptSettings: []}}, configurations: {ageMs: 491,
+       configurations: 5, equal: 4, waiting: 0, removalsWaiting: 0, keptAfterFinish: 0, hasAiResources: false,
+       problem: "", problems: [], conflicts: [{namespaceId: public, groupName: DEFAULT_GROUP, dataId: app.yaml,
+       nacre: "2d98c54798f4a4fe6cf5cc88d777f864", nacos: "270f9e65a80226eccd82c99cdd0dd2fb"}], refused: [], failed: [],
+       different: []}}]}
 
 operations:
   - routes:
@@ -106,43 +122,67 @@ operations:
     returns: {$ref: BridgeVerdict}
   - routes:
       POST /nacre/admin/bridges/obstacles: listBridgeObstacles
-    description: Besides the verdict, it lists the configurations of Nacos, and compares its prompts, skills and AgentSpecs.
+    description: >-
+      Besides the verdict, it lists the configurations of Nacos. With the `password` of an administrator of Nacos, it
+      also compares prompts, skills and AgentSpecs, instead of reporting `ai-not-compared`.
     parameters: [name!, username.admin, password.compares, waive.comparison]
+    returns: {$ref: BridgeObstacles}
   - routes:
       POST /nacre/admin/bridges: setBridge
     description: >-
       If this node needs no login, a bridge with a `username` is refused with 409 if the clients of Nacos need one,
       and with 503 if Nacos doesn't answer. The option `nacre.auth.allow-open-bridges` accepts both.
     parameters: [settings]
+    returns: {$ref: Done}
   - routes:
       PUT /nacre/admin/bridges: pauseBridge
     parameters: [name!, paused!]
+    returns: {$ref: Done}
   - routes:
       DELETE /nacre/admin/bridges: removeBridge
     parameters: [name!]
+    returns: {$ref: Done}
   - routes:
       POST /nacre/admin/bridges/check: checkBridge
     parameters: [settings, removalsId.unused]
+    returns: {$ref: BridgeCheck}
   - routes:
       POST /nacre/admin/bridges/removals: acceptBridgeRemovals
     parameters: [name!, configurations, node]
+    returns:
+      type: object
+      properties:
+        accepted: {type: boolean, description: Always true.}
+    example: {accepted: true}
   - routes:
       POST /nacre/admin/bridges/configurations: resolveBridgeConflict
     parameters: [name!, namespaceId, groupName, dataId!, outdated!]
+    returns: {$ref: Done}
   - routes:
       GET /nacre/admin/bridges/clients: listBridgeClients
     parameters: [name!, removalsId.unused]
+    returns: {$ref: BridgeClients}
   - routes:
       POST /nacre/admin/bridges/users: copyBridgeUsers
     parameters: [name!, username.admin, password, dryRun, removalsId]
+    returns: {$ref: BridgeUserCopy}
   - routes:
       POST /nacre/admin/bridges/ai: copyBridgeAiResources
     description: A dry run also returns the `obstacles` that would keep the move from finishing.
     parameters: [name!, username.admin, password, dryRun, includePrivate, removalsId.unused]
+    returns: {$ref: BridgeAiCopy}
   - routes:
       POST /nacre/admin/bridges/instances: takeOverBridgeInstances
-    description: With `complete`, a refusal has status 409, an `error`, and all `obstacles` that were not waived.
+    description: >-
+      Finishes the move. **Without `complete`, it does so without any check.** With `complete`, a refusal has status
+      409, an `error`, and all `obstacles` that were not waived.
     parameters: [name!, complete, waive, username.admin, password.compares, node, removalsId.unused]
+    returns: {$ref: BridgeTakeOver}
   - routes:
       POST /nacre/admin/bridges/comparison: compareBridgeSides
     parameters: [name!, node]
+    returns:
+      type: object
+      properties:
+        started: {type: boolean, description: Always true. `listBridges` has the result later.}
+    example: {started: true}

@@ -56,7 +56,12 @@ schemas:
           inTrouble: {type: integer}
           complete: {type: boolean, description: Whether no caller can be missing.}
           canEnable: {type: boolean, description: "The list is complete, and no caller would be refused."}
-          obstacles: {type: array, items: {$ref: Obstacle}, description: Why callers may be missing.}
+          obstacles:
+            type: array
+            items: {$ref: Obstacle}
+            description: >-
+              Why callers may be missing. The codes are `no-administrator`, `earlier-connections`, `unchecked`,
+              `too-short` and `node-missing`.
           missingNodes: {$ref: MissingNodes}
     example:
       completeSince: 1798907289000

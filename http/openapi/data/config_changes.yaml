@@ -16,7 +16,11 @@ schemas:
   ConfigChangeNumber:
     type: object
     properties:
-      change: {type: integer, format: int64, nullable: true, description: Null if the history got no entry.}
+      change:
+        type: integer
+        format: int64
+        nullable: true
+        description: The number of its last entry in the history. Null if the history got no entry.
     example: {change: 7}
 
 operations:

@@ -37,7 +37,7 @@ schemas:
       extInfo: {type: string, description: The details as JSON text.}
       message: {type: string, nullable: true}
       rolloutId: {type: integer, format: int64}
-      rolloutEnd: {type: string}
+      rolloutEnd: {type: string, description: "`finished`, `stopped` or `replaced`."}
       lastId: {type: integer}
       createdTime: {type: string}
       lastModifiedTime: {type: string}
@@ -124,6 +124,10 @@ operations:
   - routes:
       POST /nacre/admin/configs/restore: restoreConfig
       POST /nacre/admin/configs/rollback: rollBackConfig
+    description: >-
+      `restoreConfig` fails if the change was a removal. `rollBackConfig` removes the configuration if the change
+      created it. Both refuse the entries of a rollout. The status is 409 if `casMd5` doesn't match, or if a rollout
+      would stay open.
     parameters: [dataId!, group!, namespaceId.config, nid!, message.config, groupName.forGroup, tenant.forNamespaceId,
                  configAuthor, casMd5.configHeader, betaIps, ifVersion]
     returns: {description: "`true`, or with `ifVersion` a `ConfigChangeNumber`."}

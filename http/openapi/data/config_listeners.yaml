@@ -46,6 +46,7 @@ operations:
   - routes:
       GET /nacre/admin/configs: listConfigListeners
     parameters: [key!, groupName, namespaceId, tenant.noConfig, dataId.noConfig, group.noConfig]
+    returns: {$ref: ConfigAudience}
 
   - routes:
       GET /v1/cs/listener: listListenedConfigsV1
@@ -58,10 +59,9 @@ operations:
 
   - routes:
       GET /nacre/admin/configs/missing: listMissingConfigs
-    description: >-
-      With `node=all`, `joined` has the `configs` of the whole cluster, and `missingNodes`. `unlisted` counts those
-      that nodes have left out.
+    description: "`namespaceId` matches the missing configuration, or the one in `meant`."
     parameters: [namespaceId.configOnly]
+    returns: {$ref: MissingConfigs}
 
   - routes:
       GET /v1/cs/metrics/current: getNodeConfigMetricsV1

@@ -48,21 +48,27 @@ schemas:
       description: {type: string}
       appName: {type: string}
       tags: {type: string}
-      md5: {type: string, nullable: true}
-      bytes: {type: integer, format: int64, nullable: true}
+      md5: {type: string, nullable: true, description: Of the formal version. Null if only gray versions exist.}
+      bytes:
+        type: integer
+        format: int64
+        nullable: true
+        description: Of the formal version. Null if only gray versions exist.
       modifiedBy: {type: string, nullable: true}
       modifiedFrom: {type: string, nullable: true}
       modifiedAt: {type: integer, format: int64, description: Milliseconds since 1970.}
       version: {type: string, nullable: true, description: Null if only gray versions exist.}
       gray: {type: array, items: {$ref: GrayOverview}}
-      line: {type: string}
+      line:
+        type: string
+        description: "With `inContent`: the first match in the formal version, up to 200 characters."
       lineNumber: {type: integer}
   GrayOverview:
     type: object
     properties:
       name: {type: string}
-      clients: {type: string}
-      rule: {type: string}
+      clients: {type: string, description: "Its addresses or its tag, shortened if long."}
+      rule: {type: string, description: Only if labels select its clients. Shortened if long.}
       version: {type: string}
   SyntaxCheck:
     type: object
@@ -70,17 +76,54 @@ schemas:
     properties:
       format: {type: string, nullable: true, description: Null if the configuration has no format with a check.}
       byType: {type: boolean, description: Whether the format follows from the type instead of the name.}
-      checked: {type: boolean}
+      checked:
+        type: boolean
+        description: False if there is nothing to check, or if the check has given up. `message` then says why.
       broken: {type: boolean, description: "If it is false, `line`, `column` and `reason` are null."}
       line: {type: integer, nullable: true}
       column: {type: integer, nullable: true}
       reason: {type: string, nullable: true}
       refuses: {type: boolean, description: Whether the namespace refuses a content with a syntax error.}
       message: {type: string, nullable: true, description: The finding as a sentence.}
+    example:
+      {format: yaml, byType: false, checked: true, broken: true, line: 2, column: 1,
+       reason: Tabs are not allowed for indentation, refuses: false,
+       message: "app.yaml is not valid YAML: line 2, column 1: tabs are not allowed for indentation"}
+  NamespaceComparison:
+    type: object
+    description: Compares only formal versions.
+    properties:
+      configs:
+        type: array
+        description: Equal ones come last.
+        items:
+          type: object
+          properties:
+            groupName: {type: string}
+            dataId: {type: string}
+            type: {type: string}
+            state: {type: string, description: "`differs`, `onlyFrom`, `onlyTo` or `equal`."}
+            from: {$ref: ComparedConfig}
+            to: {$ref: ComparedConfig}
+      differing: {type: integer, description: The configurations that are not equal.}
+      found: {type: integer, description: The total of all pages.}
+      nodes: {$ref: NodeAnswers}
+    example:
+      {configs: [{groupName: DEFAULT_GROUP, dataId: app.yaml, type: yaml, state: differs,
+       from: {md5: "2d98c54798f4a4fe6cf5cc88d777f864", modifiedAt: 1799427776656},
+       to: {md5: "48aba017ad150205e5be8a58977a70bb", modifiedAt: 1799427776665}}], differing: 1, found: 1}
+  ComparedConfig:
+    type: object
+    nullable: true
+    description: Null if the namespace lacks the configuration.
+    properties:
+      md5: {type: string}
+      modifiedAt: {type: integer, format: int64, description: Milliseconds since 1970.}
 
 operations:
   - routes:
       GET /nacre/admin/configs/list: listConfigs
+    description: All filters ignore case.
     parameters: [namespaceId.config, filters, sort, offset, limit, tenant.forNamespaceId, group.noConfig]
     returns: {$ref: ConfigOverviewList}
 
@@ -97,14 +140,17 @@ operations:
   - routes:
       GET /nacre/admin/configs/listening: countConfigListeners
     parameters: [namespaceId.config, config, tenant.forNamespaceId, configNamesIgnored]
+    returns: {$ref: ListenerCounts}
 
   - routes:
       GET /nacre/admin/configs/listened: listListenedConfigs
     parameters: [ip!]
+    returns: {$ref: ListenedConfigs}
 
   - routes:
       GET /nacre/admin/configs/compare: compareConfigs
     parameters: [from!, to!, offset, limit.all]
+    returns: {$ref: NamespaceComparison}
 
   - routes:
       POST /nacre/admin/configs/check: checkConfig

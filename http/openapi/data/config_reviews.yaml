@@ -31,15 +31,17 @@ schemas:
     required: [done]
     properties:
       done: {type: boolean}
-      warnings: {type: array, items: {type: string}}
+      warnings: {type: array, items: {type: string}, description: Only if exempt names have no effect.}
+    example: {done: true, warnings: [there is no user ci]}
 
 operations:
   - routes:
       GET /nacre/admin/review: listReviews
+    returns: {$ref: ReviewList}
 
   - routes:
       PUT /nacre/admin/review: enableReview
-    description: The status is 409 if authentication is off.
+    description: Replaces both lists of exemptions. The status is 409 if authentication is off.
     parameters: [namespaceId, exemptUsers, exemptGroups, ifVersion]
     returns: {$ref: ReviewChange}
 
@@ -51,35 +53,41 @@ operations:
   - routes:
       GET /nacre/admin/drafts: listDrafts
     parameters: [state, configScope, group.forGroupName, tenant.noConfig]
+    returns: {$ref: DraftList}
 
   - routes:
       POST /nacre/admin/drafts: submitDraft
+    description: >-
+      Details that the draft omits stay unchanged. A new gray version doesn't inherit those of the formal one. The
+      status is 400 if the draft changes nothing, if the namespace has no review, or if `betaIps` is only a header or is
+      part of a removal. It is 409 if `ifVersion` or `casMd5` is wrong, or if authentication is off.
     parameters: [configKeyAdmin, action, content, message.config, publishAt, publishIn, type.config, betaIps,
                  tag.configWrite, grayName, casMd5.config, force.config, configDetails, configAliases, beta,
                  grayRuleExp.refused, grayMatchRuleExp.refused, ifVersion]
-    returns: {type: object}
+    returns: {$ref: Draft}
 
   - routes:
       GET /nacre/admin/drafts/comparison: compareDraft
     description: >-
       The caller must be allowed to read the configuration.
     parameters: [id!]
+    returns: {$ref: DraftComparison}
 
   - routes:
       POST /nacre/admin/drafts/approve: approveDraft
     description: >-
-      Without a time, the one in the draft applies. The caller must be allowed to write the configuration.
+      Without a time, the one in the draft applies. The caller must be allowed to write the configuration, and must not
+      be the author. The status is 404 for an unknown draft, and 409 for an outdated or closed draft or a wrong digest.
     parameters: [id!, digest, ifVersion, publishAt, publishIn]
-    returns: {type: object}
+    returns: {$ref: Draft}
 
   - routes:
       POST /nacre/admin/drafts/reject: rejectDraft
-    description: >-
-      The caller must be allowed to write the configuration.
+    description: The caller must be allowed to write the configuration, and must not be the author.
     parameters: [id!, reason, ifVersion.unversioned]
-    returns: {type: object}
+    returns: {$ref: Draft}
 
   - routes:
       POST /nacre/admin/drafts/withdraw: withdrawDraft
     parameters: [id!, ifVersion.unversioned]
-    returns: {type: object}
+    returns: {$ref: Draft}

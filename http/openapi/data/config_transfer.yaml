@@ -58,6 +58,27 @@ schemas:
       role: {type: string}
       resource: {type: string}
       action: {type: string}
+  ImportReport:
+    type: object
+    properties:
+      digest: {type: string, description: Identifies the plan. Send that of a preview with the import.}
+      open: {type: boolean, description: Whether other machines can read the imported data without a login.}
+      steps:
+        type: array
+        items:
+          type: object
+          properties:
+            kind: {type: string, description: "`namespace`, `configuration`, `user`, `role` or `permission`."}
+            name: {type: string}
+            of:
+              type: string
+              description: The namespace of a configuration, the user of a role, or the role of a permission.
+            action: {type: string, description: "`add`, `replace`, `keep`, `skip`, `refuse` or `fail`."}
+            reason: {type: string, description: "The reason for the action, or empty."}
+      notes: {type: array, items: {type: string}}
+    example:
+      {digest: "25972d0f5a4f237dc3622438254f00ff", open: false, steps: [{kind: namespace, name: staging, of: "",
+       action: add, reason: ""}], notes: []}
 
 operations:
   - routes:
@@ -91,7 +112,10 @@ operations:
 
   - routes:
       POST /nacre/admin/import: importData
-    description: Only administrators can upload an SQL file. The command `nacre import` sends JSON.
+    description: >-
+      Only administrators can upload an SQL file. The command `nacre import` sends JSON, which needs the permission for
+      each step. The status is 200 even if steps are refused or fail. It is 409 if the plan has changed since the
+      preview with this `digest`. A request that exceeds a limit of time or memory gets 400, and changes nothing.
     parameters: [preview.configs, overwrite, digest.configs, ifVersion.digest, namespaceId.audited, tenant.audited,
                  namespace.audited, policy.audited]
     body:
@@ -105,4 +129,4 @@ operations:
       application/json:
         schema: {$ref: ImportRequest}
         example: {namespaces: [{id: staging, name: Staging, description: For tests}]}
-    returns: {type: object}
+    returns: {$ref: ImportReport}

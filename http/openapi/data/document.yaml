@@ -10,6 +10,7 @@ document:
       If authentication is enabled, log in with the operation `loginV3`, and use its `accessToken` as a bearer token.
       Fields of a form can also be sent in the query.
       Responses can get new fields in any release.
+      Under `/nacre`, times are in milliseconds since 1970, unless their name has another unit.
   security: [{bearer: []}, {accessToken: []}]
   components:
     securitySchemes:
@@ -58,6 +59,7 @@ schemas:
     properties:
       error: {type: string}
       code: {type: integer, description: 20005 for a conflict with `ifVersion`.}
+      obstacles: {type: array, items: {$ref: Obstacle}, description: Only if `takeOverBridgeInstances` is refused.}
       status: {type: integer}
       message: {type: string}
       path: {type: string}

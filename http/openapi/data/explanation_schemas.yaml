@@ -7,14 +7,27 @@ schemas:
       instances: {type: array, items: {$ref: ExplainedInstance}}
       found: {type: integer, description: "All matching instances, of which the list has at most 1000."}
       services: {type: array, items: {$ref: ExplainedService}}
-      hint: {type: string, description: Where else to look if there is no instance.}
+      hint:
+        type: string
+        description: Where to look for refused registrations. Only with authentication, and without instances.
       unloadedSites: {type: array, items: {type: string}, description: Followed sites whose lists are missing.}
-      history: {type: array, items: {$ref: ExplainedEvent}}
+      history: {type: array, items: {$ref: ExplainedEvent}, description: The events of all nodes.}
       missingNodes:
         type: array
         description: The nodes whose history is missing.
         items: {type: object, properties: {node: {type: string}, why: {type: string}}}
       nodes: {$ref: NodeAnswers}
+    example:
+      {instances: [{namespaceId: public, service: DEFAULT_GROUP@@shop, instance: "10.0.3.14:8080:DEFAULT",
+       ephemeral: true, client: "10.0.3.14:8080#true", node: "10.0.0.2:8848", state: offline,
+       why: "set by nacos@10.0.0.1: new disk", reported: {healthy: true, enabled: true, weight: 1.0, metadata: {}},
+       override: {enabled: false, weight: 1.0, metadata: {}, setBy: nacos@10.0.0.1, setAt: 1799427776725,
+       reason: new disk, until: 1799434976722, parts: [{part: offline, version: "46c12b28fcdd", setBy: nacos@10.0.0.1,
+       setAt: 1799427776725, reason: new disk, until: 1799434976722}]}, consumers: null, dns: null, xds: null}],
+       found: 1, services: [{namespaceId: public, service: DEFAULT_GROUP@@shop, protectThreshold: 0.0, ephemeral: true,
+       metadata: {}, dns: null, xds: null}], unloadedSites: [], history: [{at: 1799427776631, namespaceId: public,
+       service: DEFAULT_GROUP@@shop, what: registered, why: request, client: "10.0.3.14:8080#true",
+       instances: ["10.0.3.14:8080"], by: nacos@10.0.0.1}], missingNodes: []}
   ExplainedEvent:
     type: object
     properties:
@@ -22,7 +35,7 @@ schemas:
       namespaceId: {type: string}
       service: {type: string}
       what: {type: string}
-      why: {type: string}
+      why: {type: string, description: The `reason` of a `ServiceEvent`.}
       client: {type: string}
       instances: {type: array, items: {type: string}}
       by: {type: string}
@@ -37,7 +50,7 @@ schemas:
       client: {type: string}
       version: {type: string, description: Only of a persistent instance. A change sends it as `ifVersion`.}
       node: {type: string, description: The node that decides whether the client is alive. Empty without a cluster.}
-      state: {type: string, description: "`available`, `unweighted`, `unhealthy` or `offline`."}
+      state: {type: string, description: "`available`, `unweighted` (its weight is 0), `unhealthy` or `offline`."}
       why: {type: string}
       reported: {$ref: InstanceValues}
       override:
@@ -82,7 +95,7 @@ schemas:
       metadata: {$ref: NamingMetadata}
       dns: {$ref: ServiceDiscovery}
       xds: {$ref: ServiceDiscovery}
-      sites: {type: object, description: "What other sites have of it, as in `listSitesOfService`."}
+      sites: {$ref: ServiceSites}
   ServiceDiscovery:
     type: object
     nullable: true

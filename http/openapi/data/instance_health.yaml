@@ -18,6 +18,10 @@ schemas:
       list: {type: array, items: {$ref: HealthCheckResult}}
       found: {type: integer, description: The total of all pages.}
       nodes: {$ref: NodeAnswers}
+    example:
+      {targets: 1, ours: 0, healthy: 0, failing: 0, underWay: 0, suspectsItself: false, list: [{namespaceId: public,
+       service: DEFAULT_GROUP@@db, cluster: DEFAULT, instance: "10.0.3.20:8080", type: TCP, healthy: false,
+       unhealthySince: 1799427778489, owner: "10.0.0.3:8848"}], found: 1}
   HealthCheckResult:
     type: object
     description: Only the node that checks the instance reports its probes. Times are in milliseconds since 1970.
@@ -58,5 +62,7 @@ operations:
     returns: {type: object}
   - routes:
       GET /nacre/admin/health: listHealthChecks
+    description: >-
+      Without `service` and `namespaceId`, it lists all namespaces. nacre never removes a persistent instance by itself.
     parameters: [service.only, dead_for, offset, limit, groupName, namespaceId.scope]
     returns: {$ref: HealthCheckList}

@@ -107,7 +107,9 @@ operations:
     returns: ok
   - routes:
       PATCH /v1/ns/instance: patchInstanceV1
-    description: Omitted values stay as they are.
+    description: >-
+      Omitted values stay as they are. If the instance has no override yet, the new override also keeps its other
+      registered values.
     parameters: [serviceV1, ip!, port!, clusterV1, weight.patch, enabled.patch, metadata, ifVersion.unversioned]
     returns: ok
   - routes:
@@ -146,6 +148,9 @@ operations:
   - routes:
       PUT /v1/ns/instance/metadata/batch: addInstanceMetadataV1
       DELETE /v1/ns/instance/metadata/batch: removeInstanceMetadataV1
+    description: >-
+      Changes only the metadata. If an instance has no override yet, the new override also keeps its other registered
+      values.
     parameters: [serviceV1, metadata.batch!, instances, ifVersion.unversioned]
     returns: {$ref: UpdatedInstances}
   - routes:
@@ -153,5 +158,8 @@ operations:
       PUT /v3/admin/ns/instance/metadata/batch: addInstanceMetadataV3
       DELETE /v2/ns/instance/metadata/batch: removeInstanceMetadataV2
       DELETE /v3/admin/ns/instance/metadata/batch: removeInstanceMetadataV3
+    description: >-
+      Changes only the metadata. If an instance has no override yet, the new override also keeps its other registered
+      values.
     parameters: [serviceV2, metadata.batch!, instances, ifVersion.unversioned]
     returns: {$ref: UpdatedInstances}

@@ -37,6 +37,32 @@ schemas:
       message: {type: string, nullable: true}
       data: {type: string, description: The text of the error.}
     example: {username: nacos, password: my-password}
+  CurrentCaller:
+    type: object
+    properties:
+      authentication: {type: boolean, description: Whether logins are enabled.}
+      user: {type: string, nullable: true, description: Null without a valid login.}
+      admin:
+        type: boolean
+        description: >-
+          True for everyone if `authentication` is false. Some calls then still need an administrator's login.
+      permissions: {type: array, items: {$ref: AccessPermission}}
+      asciiNames:
+        type: boolean
+        description: Whether `nacos.core.param.check.enabled` restricts data IDs and groups to ASCII.
+      self: {type: string, description: The address of this node.}
+      version: {type: string, description: The version of nacre.}
+      hasAdmin: {type: boolean, description: "If it is false, create the first administrator."}
+      companyLogin: {type: string, description: "`ldap` or `oidc`, if one of them is enabled."}
+      groups: {type: array, items: {type: string}, description: Only for a user of LDAP or OIDC.}
+      groupDns:
+        type: array
+        items: {type: string}
+        description: The distinguished names of these groups, if they have any.
+      nodes: {$ref: NodeAnswers}
+    example:
+      {authentication: true, user: nacos, admin: true, permissions: [], asciiNames: true, self: "10.0.0.1:8848",
+       version: "0.3.0", hasAdmin: true}
 
 operations:
   - routes:
@@ -83,3 +109,4 @@ operations:
   - routes:
       GET /nacre/admin/me: getCaller
     description: Without a valid login, `user` is null.
+    returns: {$ref: CurrentCaller}

@@ -54,10 +54,10 @@ schemas:
       namespaceId: {type: string}
       name: {type: string}
       description: {type: string}
-      services: {type: integer}
-      configurations: {type: integer}
+      services: {type: integer, description: Those that the caller may read.}
+      configurations: {type: integer, description: Those that the caller may read.}
       drafts: {type: integer, description: The open ones that the caller may read.}
-      version: {type: string, nullable: true}
+      version: {type: string, nullable: true, description: For `ifVersion`.}
 
 operations:
   - routes:
@@ -130,4 +130,5 @@ operations:
     returns: {type: boolean, example: true}
   - routes:
       GET /nacre/admin/namespaces: listNamespaces
+    description: Namespaces that were never created come last.
     returns: {$ref: VisibleNamespaces}

@@ -22,8 +22,12 @@ parameters:
     type: string
     description: The group. Omitting it means `DEFAULT_GROUP` with `service`, and all groups with `everywhere`.
   everywhere: {type: boolean, default: false, description: Changes all services that have the instance.}
-  enabled: {type: boolean, description: "False sets the offline entry of this reason, and true ends all entries."}
-  preview: {type: boolean, default: false, description: Only reports what would change.}
+  enabled:
+    type: boolean
+    description: >-
+      False sets the offline entry of this reason. True ends all entries, and adds the part `online` if the client has
+      disabled itself.
+  preview: {type: boolean, default: false, description: Only reports what would change. It needs no majority.}
 
 schemas:
   OverrideList:
@@ -32,6 +36,11 @@ schemas:
       overrides: {type: array, items: {$ref: ListedOverride}}
       found: {type: integer, description: The total of all pages.}
       nodes: {$ref: NodeAnswers}
+    example:
+      {overrides: [{namespaceId: public, service: DEFAULT_GROUP@@shop, instance: "10.0.3.14:8080:DEFAULT",
+       enabled: false, weight: 1.0, metadata: {}, setBy: nacos@10.0.0.1, setAt: 1799427776725, reason: new disk,
+       until: 1799434976722, parts: [{part: offline, version: "46c12b28fcdd", setBy: nacos@10.0.0.1,
+       setAt: 1799427776725, reason: new disk, until: 1799434976722}], holdsUntil: null}], found: 1}
   ListedOverride:
     type: object
     description: >-
@@ -52,7 +61,10 @@ schemas:
         type: integer
         format: int64
         nullable: true
-        description: When it expires because its instance is missing. Null if the instance may exist.
+        description: >-
+          When an override without an end expires because its instance is missing. Null if the instance may exist. The
+          countdown starts over whenever the node can't be sure that the instance is gone: while it waits for clients
+          after its start, or while a member is silent.
       parts: {type: array, items: {$ref: OverridePart}}
   OverridePart:
     type: object
@@ -61,11 +73,19 @@ schemas:
     properties:
       part:
         type: string
-        description: "`offline`, `weight`, `metadata`, or `online`, which overrules a client that has disabled itself."
+        description: >-
+          `offline`, `weight`, `metadata`, or `online`, which overrules a client that has disabled itself. An `offline`
+          part wins over it.
       weight: {type: number}
       metadata: {$ref: NamingMetadata}
       reason: {type: string}
-      until: {type: integer, format: int64, nullable: true, description: Null if it has no end.}
+      until:
+        type: integer
+        format: int64
+        nullable: true
+        description: >-
+          Null if it has no end. A part with an end survives restarts of the instance, and expires on all nodes at that
+          time.
       setBy: {type: string}
       setAt: {type: integer, format: int64}
       release: {type: boolean, description: The whole override ends with this part.}
@@ -81,6 +101,12 @@ schemas:
         type: array
         description: Omits services in which everything is already as requested.
         items: {$ref: OverriddenService}
+    example:
+      {preview: false, until: 1799434976722, lastsMs: 7200000, services: [{namespaceId: public,
+       service: DEFAULT_GROUP@@shop, instances: ["10.0.3.14:8080:DEFAULT"], availableBefore: 2, availableAfter: 1,
+       usableAfter: 1, protectThreshold: 0.0, reachesProtection: false, subscribers: 0, keepsOverride: true,
+       undo: [{instance: "10.0.3.14:8080", cluster: DEFAULT, part: offline, reason: new disk,
+       ifVersion: "46c12b28fcdd"}]}]}
   OverriddenService:
     type: object
     properties:
@@ -89,9 +115,17 @@ schemas:
       instances: {type: array, items: {type: string}, description: "The changed instances, as `ip:port:cluster`."}
       availableBefore:
         type: integer
-        description: The usable instances or, if there are none, those that consumers call nevertheless.
-      availableAfter: {type: integer}
-      usableAfter: {type: integer}
+        description: >-
+          The usable instances. If there are none, it counts the unhealthy ones that the protection threshold shows as
+          healthy.
+      availableAfter:
+        type: integer
+        description: The same afterwards. Unhealthy instances count only if none was usable before.
+      usableAfter:
+        type: integer
+        description: >-
+          The usable instances afterwards, including those of sites that are not stale. If the change takes instances
+          out of service, this field and `availableAfter` leave out the gRPC clients of a silent node.
       protectThreshold: {type: number}
       reachesProtection: {type: boolean, description: Whether consumers also get unhealthy instances afterwards.}
       subscribers: {type: integer, description: Only those of this node.}
@@ -127,7 +161,12 @@ operations:
     returns: {$ref: OverrideList}
   - routes:
       PUT /nacre/admin/overrides: setOverrides
-    description: Needs at least one of `enabled`, `weight` and `metadata`. Each changes only its own part.
+    description: >-
+      Needs at least one of `enabled`, `weight` and `metadata`. Each changes only its own part, which gets the `reason`
+      and the end of the request. The caller must be allowed to write all services that the request covers. With
+      `ifVersion`, a part that somebody has added since is a conflict only if the change would replace it. If the
+      instance is not registered and its override has an end, that override stays unchanged, unless the request has
+      `for` or `enabled=true`. The reason is that an override without an end is removed soon after its instance.
     parameters: [target, enabled, weight, metadata, reason, for, preview, groupName.scope, until, release, ifVersion,
                  part.ignored]
     returns: {$ref: OverrideReport}
@@ -147,3 +186,4 @@ operations:
         schema: {type: array, maxItems: 5000, items: {$ref: OverrideUndo}}
         example: [{namespaceId: public, service: DEFAULT_GROUP@@shop, instance: "10.0.0.1:8080", cluster: DEFAULT}]
     returns: {type: object, properties: {changed: {type: integer, description: The steps that had an effect.}}}
+    example: {changed: 1}

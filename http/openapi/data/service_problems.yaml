@@ -29,8 +29,8 @@ schemas:
     properties:
       services: {type: integer}
       instances: {type: integer}
-      unhealthy: {type: integer}
-      offline: {type: integer}
+      unhealthy: {type: integer, description: Enabled instances that are unhealthy.}
+      offline: {type: integer, description: Disabled instances.}
       empty: {type: integer, description: Services without instances.}
   ServiceOverviewRow:
     type: object
@@ -38,9 +38,11 @@ schemas:
       groupName: {type: string}
       name: {type: string}
       instances: {type: integer}
-      foreignInstances: {type: integer, description: Instances of other sites.}
-      unhealthy: {type: integer}
-      offline: {type: integer}
+      foreignInstances:
+        type: integer
+        description: Instances of other sites that consumers get. With them, a service is neither empty nor unavailable.
+      unhealthy: {type: integer, description: Enabled instances that are unhealthy.}
+      offline: {type: integer, description: Disabled instances.}
       clusters: {type: integer}
       protected: {type: boolean, description: Whether the protect threshold is reached.}
       subscribers: {type: integer, description: Only those of this node.}
@@ -60,16 +62,22 @@ schemas:
       namespaceId: {type: string}
       groupName: {type: string}
       name: {type: string}
-      unhealthy: {type: integer}
-      offline: {type: integer}
+      unhealthy: {type: integer, description: Enabled instances that are unhealthy.}
+      offline: {type: integer, description: Disabled instances.}
 
 operations:
   - routes:
       GET /nacre/admin/services: listServices
+    description: >-
+      By default, services with unhealthy instances come first, then empty ones, and then those with offline instances.
     parameters: [namespaceId, text, only, sort, descending, offset, limit]
     returns: {$ref: ServiceOverview}
   - routes:
       GET /nacre/admin/services/unavailable: listUnavailableServices
+    description: >-
+      Omits services that have never had a healthy instance online. Add `node=all`, because each node only knows its own
+      subscribers. After a restart, a node knows former instances only from its own history, so a node with a new disk
+      misses earlier outages.
     parameters: [limit]
     returns: {$ref: UnavailableServices}
   - routes:

@@ -64,3 +64,8 @@ schemas:
       count: {type: integer, format: int64, description: "The number in the text, or 0."}
       node: {type: string, description: "The node of nacre or Nacos that it is about, or empty."}
       detail: {type: string, description: "The cause as it was reported, or empty."}
+  Done:
+    type: object
+    properties:
+      done: {type: boolean, description: Always true.}
+    example: {done: true}

@@ -13,6 +13,8 @@ parameters:
   order: {type: integer, description: "Its place among the followed sites, counted from 1."}
   username: {type: string, description: The user with which this site logs in there.}
   password: {type: string, format: password, description: Required with `username`.}
+  settings: [name!, servers, services, networks, dubbo, order, username, password, allowHttp, caFile, certificateFile,
+             keyFile, ifVersion.unversioned]
   min: {type: string, example: "30%", description: "A number of instances, such as `3`, or a share, such as `30%`."}
   service.rule: {type: string, description: "The service, as `name` or `group@@name`. Without it, the whole namespace."}
   reason: {type: string, description: "A note for other operators, of up to 256 bytes."}
@@ -34,44 +36,68 @@ parameters:
 operations:
   - routes:
       GET /nacre/admin/sites: listSites
+    returns: {$ref: SiteList}
   - routes:
       POST /nacre/admin/sites: followSite
-      POST /nacre/admin/sites/preview: previewSite
-    parameters: [name!, servers, services, networks, dubbo, order, username, password, allowHttp, caFile, certificateFile, keyFile,
-                 ifVersion.unversioned]
+    parameters: [settings]
     description: A known site keeps the settings that the request omits.
+    returns: {$ref: Done}
+  - routes:
+      POST /nacre/admin/sites/preview: previewSite
+    parameters: [settings]
+    description: A known site keeps the settings that the request omits.
+    returns: {$ref: SitePreview}
   - routes:
       DELETE /nacre/admin/sites: removeSite
     parameters: [name!, ifVersion.unversioned]
+    returns: {$ref: Done}
   - routes:
       GET /nacre/admin/sites/check: checkStandby
     parameters: [name.checked]
+    returns: {$ref: StandbyCheck}
   - routes:
       POST /nacre/admin/sites/min: setSiteMinimum
     parameters: [min!, namespaceId, service.rule, groupName, ifVersion.unversioned]
+    returns: {$ref: Done}
   - routes:
       DELETE /nacre/admin/sites/min: removeSiteMinimum
     parameters: [namespaceId, service.rule, groupName, ifVersion.unversioned]
+    returns: {$ref: Done}
   - routes:
       POST /nacre/admin/sites/evacuation: evacuateSite
     parameters: [name.evacuated, reason, ifVersion.unversioned]
+    returns: {$ref: Done}
   - routes:
       DELETE /nacre/admin/sites/evacuation: endEvacuation
+    parameters: [name.evacuated, ifVersion.unversioned]
+    returns: {$ref: Done}
+  - routes:
       GET /nacre/admin/sites/evacuation/preview: previewEvacuation
     parameters: [name.evacuated, ifVersion.unversioned]
+    returns: {$ref: EvacuationPreview}
   - routes:
       GET /nacre/admin/sites/service: listSitesOfService
     parameters: [service!, groupName, namespaceId]
+    returns: {$ref: SitesOfService}
   - routes:
       GET /nacre/admin/sites/home: getHome
     parameters: [namespaceId, groupName.home, dataId]
+    returns:
+      type: object
+      properties:
+        home: {type: string, description: "A followed site, or `here`."}
+        nodes: {$ref: NodeAnswers}
+    example: {home: east}
   - routes:
       POST /nacre/admin/sites/home: setHome
     parameters: [home!, store, digest, keepsChanges, seenAt, namespaceId, groupName.home, ifVersion.unversioned]
     description: Call `previewHome` first, and pass on the group's `store`, `keepsChanges` and `seenAt`.
+    returns: {$ref: Done}
   - routes:
       GET /nacre/admin/sites/home/preview: previewHome
     parameters: [home.preview, namespaceId, groupName.several, waitedMs]
+    returns: {$ref: HomePreview}
   - routes:
       GET /nacre/admin/sites/lists: getSiteLists
     parameters: [site!, cursor]
+    returns: {$ref: SiteLists}

@@ -29,7 +29,7 @@ schemas:
           fails: {type: boolean}
           freeBytes: {type: integer, format: int64}
           totalBytes: {type: integer, format: int64}
-      closeLimits: {type: array, items: {$ref: CloseLimit}}
+      closeLimits: {type: array, items: {$ref: CloseLimit}, description: Limits of which at least 80% is used.}
       auth: {$ref: StatusAuth}
       expiringCertificates: {type: array, items: {$ref: ExpiringCertificate}}
       nodes: {$ref: NodeAnswers}
@@ -70,7 +70,7 @@ schemas:
     type: object
     properties:
       address: {type: string}
-      state: {type: string}
+      state: {type: string, description: As in `ClusterMember`.}
       leader: {type: boolean}
       version: {type: string}
       commit: {type: string}

@@ -15,6 +15,9 @@ schemas:
       commit: {type: integer, format: int64, description: The last commit that the node has applied.}
       exists: {type: boolean}
       revision: {type: integer, format: int64}
+      digest: {type: integer, format: int64, description: Only for the node that joins the parts.}
+      changedAt: {type: integer, format: int64, description: Only for the node that joins the parts.}
+      commonTime: {type: integer, format: int64, description: Only for the node that joins the parts.}
       completeSince: {type: integer, format: int64, description: No later step was dropped.}
       steps: {type: array, items: {$ref: TraceStep}, description: Oldest first. Not with `joined`.}
       offline: {type: array, items: {$ref: TraceOffline}, description: Not with `joined`.}
@@ -66,8 +69,8 @@ schemas:
     type: object
     properties:
       atMicros: {type: integer, format: int64}
-      what: {type: string}
-      reason: {type: string}
+      what: {type: string, description: "As in `ServiceEvent`, or `snapshot loaded` or `unchanged`."}
+      reason: {type: string, description: As in `ServiceEvent`.}
       instance: {type: string}
       instances: {type: integer, format: int64}
       steps: {type: array, items: {$ref: TraceStep}}
@@ -88,8 +91,8 @@ schemas:
       current: {type: boolean, description: Whether it has the current list.}
       acknowledged: {type: boolean, description: False if it has only fetched the list.}
       revision: {type: integer, format: int64, description: Of the list that it has confirmed.}
-      confirmedAt: {type: integer, format: int64, nullable: true}
-      lateMs: {type: integer, format: int64}
+      confirmedAt: {type: integer, format: int64, nullable: true, description: Accurate to a second.}
+      lateMs: {type: integer, format: int64, description: Only for a late subscriber. Accurate to a second.}
       emptyList: {type: boolean, description: "Its list has become empty, or has lost its last usable instance."}
       lists:
         type: array
@@ -108,7 +111,10 @@ schemas:
     properties:
       node: {type: string}
       cause: {type: string, description: "`stopped`, `restarted`, `silent`, or `moved` if it has sent clients away."}
-      remainingMs: {type: integer, format: int64, description: How much longer they are awaited.}
+      remainingMs:
+        type: integer
+        format: int64
+        description: How much longer they are awaited. It counts down from `moveMs`. A stopped member stays listed.
   TraceNode:
     type: object
     description: A node of a joined trace, or with `node=all` a `NodeAnswer`.
@@ -122,5 +128,7 @@ schemas:
 operations:
   - routes:
       GET /nacre/admin/services/{service}/trace: getServiceTrace
+    description: >-
+      Returns this node's part of the trace. With `joined`, it waits up to 5 s for the parts of the other nodes.
     parameters: [service.path!, namespaceId, joined, limit]
     returns: {$ref: Trace}

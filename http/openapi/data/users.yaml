@@ -29,6 +29,45 @@ parameters:
   pageNo.list: {type: integer, description: "The page, counted from 1."}
   pageSize.list: {type: integer, description: The number of items per page.}
 
+schemas:
+  AccessPermission:
+    type: object
+    properties:
+      resource: {type: string, description: "As `namespace:group:type/name`."}
+      action: {type: string, description: "`r`, `w` or `rw`."}
+  UsersAndRoles:
+    type: object
+    properties:
+      users:
+        type: array
+        items:
+          type: object
+          properties:
+            name: {type: string}
+            roles: {type: array, items: {type: string}}
+            unused:
+              type: boolean
+              description: Only for an entry for OIDC that applies to nobody, unless its name is a user's `sub`.
+      roles:
+        type: array
+        items:
+          type: object
+          properties:
+            name: {type: string}
+            version: {type: string, description: For `ifVersion`.}
+            users: {type: array, items: {type: string}}
+            permissions: {type: array, items: {$ref: AccessPermission}}
+      nodes: {$ref: NodeAnswers}
+    example:
+      {users: [{name: alice, roles: [alice]}], roles: [{name: alice, version: "3af073367610", users: [alice],
+       permissions: [{resource: "prod:*:*", action: rw}]}]}
+  UserRemoval:
+    type: object
+    properties:
+      done: {type: boolean, description: Always true.}
+      loginsEnded: {type: boolean, description: Whether the logins of a user of LDAP or OIDC have ended too.}
+    example: {done: true, loginsEnded: false}
+
 operations:
   - routes:
       GET /v1/auth: listUsersAliasV1
@@ -56,8 +95,11 @@ operations:
       DELETE /v1/auth: deleteUserAliasV1
       DELETE /v1/auth/users: deleteUserV1
       DELETE /v3/auth/user: deleteUserV3
+    parameters: [username!, ifVersion.unversioned]
+  - routes:
       DELETE /nacre/admin/account-links: unlinkAccount
     parameters: [username!, ifVersion.unversioned]
+    returns: {$ref: Done}
 
   - routes:
       GET /v1/auth/roles: listRolesV1
@@ -100,19 +142,19 @@ operations:
 
   - routes:
       GET /nacre/admin/users: listUsersAndRoles
-    description: An entry for OIDC has `unused` if it applies to nobody, unless its name is a user's `sub`.
+    returns: {$ref: UsersAndRoles}
   - routes:
       POST /nacre/admin/users: createUserWithRole
     description: With `grant`, the user gets a role of the same name. The status is 409 if others have that role.
     parameters: [username!, password, grant, ifVersion.unversioned]
-    returns: {type: object}
+    returns: {$ref: Done}
   - routes:
       DELETE /nacre/admin/users: deleteUserWithRole
     description: Also removes the permissions of the role with the user's name, unless others have that role.
     parameters: [username!, ifVersion.unversioned]
-    returns: {type: object}
+    returns: {$ref: UserRemoval}
   - routes:
       PUT /nacre/admin/roles: changeRole
     description: Changes only what it names. To delete a role, remove all its users and permissions.
     parameters: [role!, addUsers, removeUsers, grant, revoke, ifVersion]
-    returns: {type: object}
+    returns: {$ref: Done}
