@@ -45,10 +45,10 @@ schemas:
     properties:
       type: {type: string, description: "`TCP`, `HTTP`, `MYSQL` or `NONE`."}
       path: {type: string, description: For HTTP.}
-      headers: {type: string, description: For HTTP.}
+      headers: {type: string, description: "For HTTP: more request headers, as in `X-Check:1|Accept:*/*`."}
       expectedResponseCode: {type: integer, description: For HTTP.}
       user: {type: string, description: For MySQL.}
-      pwd: {type: string, description: For MySQL. Responses mask it.}
+      pwd: {type: string, description: For MySQL. Responses mask it. Sending the mask back keeps the stored one.}
       cmd: {type: string, description: For MySQL.}
 
   ServiceV1:
