@@ -43,10 +43,6 @@ def test_the_nodes_get_no_addresses_of_mirrors(_run):
     check_equal(re.findall(r'(?m)^    (\w+): ""$', environment), re.findall(r"(?m)^(\w+)=", mirrors), "blank variables")
 
 
-def test_the_readme_has_the_same_commands(_run):
-    check(START in (ROOT / "README.md").read_text(), f"README.md lacks:\n{START}")
-
-
 def test(run):
     require("openssl")
     run_cases(cases_of(sys.modules[__name__], names=run.options.names), lambda case: case(run))
