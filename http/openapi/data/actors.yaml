@@ -143,7 +143,7 @@ schemas:
           - `override ended`: an override expired.
           - `sites`: callers started or stopped using the site in `instances`.
           - `restart`: the node rebuilt the service after an internal error, without losing data.
-          - `service became persistent`: its ephemeral instances are now hidden.
+          - `service became persistent`: its ephemeral instances are no longer listed.
           - `list repaired`: the list differed from the client's registration.
       client: {type: string}
       cluster: {type: string, description: Only for `cluster settings`.}
