@@ -15,7 +15,7 @@ parameters:
   release:
     type: boolean
     default: false
-    description: "With `enabled=false` and an end: the whole override ends with this entry."
+    description: "With `enabled=false` and an end: all parts that are not newer end with this entry."
   for: {type: string, description: "Ends the changed parts after this time, such as `15m` or `7d`. At most `366d`."}
   until: {type: integer, format: int64, description: "Instead of `for`: the end, in milliseconds since 1970."}
   groupName.scope:
@@ -88,7 +88,7 @@ schemas:
           time.
       setBy: {type: string}
       setAt: {type: integer, format: int64}
-      release: {type: boolean, description: The whole override ends with this part.}
+      release: {type: boolean, description: All parts that are not newer end with this one.}
       version: {type: string, description: For `ifVersion`.}
   OverrideReport:
     type: object
@@ -166,7 +166,7 @@ operations:
       and the end of the request. The caller must be allowed to write all services that the request covers. With
       `ifVersion`, a part that somebody has added since is a conflict only if the change would replace it. If the
       instance is not registered and its override has an end, that override stays unchanged, unless the request has
-      `for` or `enabled=true`. The reason is that an override without an end is removed soon after its instance.
+      `for` or `enabled=true`.
     parameters: [target, enabled, weight, metadata, reason, for, preview, groupName.scope, until, release, ifVersion,
                  part.ignored]
     returns: {$ref: OverrideReport}

@@ -70,6 +70,7 @@ schemas:
     type: object
     description: >-
       Configurations that only one site has, or that differ. `lost` are those with changes that only this site has.
+      It is empty if `keepsChanges` is false.
     properties:
       count: {type: integer}
       dataIds: {type: array, items: {type: string}, description: The first 100.}

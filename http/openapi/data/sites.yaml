@@ -25,7 +25,9 @@ parameters:
   digest: {type: string, description: "The digest of the group, from the preview."}
   keepsChanges:
     type: boolean
-    description: "False drops changes that only this site has. Without it, a move that would drop some is refused."
+    description: >-
+      False replaces the group here with that of the home. Without it, the preview's value applies, and the call is
+      refused if the preview has `lost` or a `refusal`.
   seenAt: {type: string, description: "The value from the preview. If the home has moved here since, changes are kept."}
   groupName.home: {type: string, default: DEFAULT_GROUP, description: "The group, or `*` for the whole namespace."}
   groupName.several: {type: string, default: DEFAULT_GROUP, description: "Groups, separated by commas, or `*`."}
@@ -91,7 +93,9 @@ operations:
   - routes:
       POST /nacre/admin/sites/home: setHome
     parameters: [home!, store, digest, keepsChanges, seenAt, namespaceId, groupName.home, ifVersion.unversioned]
-    description: Call `previewHome` first, and pass on the group's `store`, `keepsChanges` and `seenAt`.
+    description: >-
+      Call `previewHome` first, and pass on the group's `store`, `keepsChanges` and `seenAt`. **If the preview's
+      `keepsChanges` is false, the configurations in `onlyHere` are removed, and those in `different` are replaced.**
     returns: {$ref: Done}
   - routes:
       GET /nacre/admin/sites/home/preview: previewHome
