@@ -32,8 +32,8 @@ struct settings {
   milliseconds election_max{600};
   /// Added to that time once a member has voted, because votes wait for the disks.
   milliseconds extra_vote_time{0};
-  /// Each failed vote adds `election_min` to the time of the next one, at most this often.
-  std::uint64_t backoffs_max = 3;
+  /// Each failed vote doubles the usual time of the next one, at most this often.
+  std::uint64_t backoffs_max = 4;
   /// Maximum size of the entries in one request.
   std::size_t request_bytes_max = 512 * 1024;
   /// Maximum number of unanswered requests to one member.

@@ -12,7 +12,7 @@ bool core::may_campaign() const { return log_.had_voter_since(commit_, how_.self
 /// they back off together.
 milliseconds core::extra_vote_time() const {
   auto failed = std::min(std::max(vote_.term, led_term_ + 1) - led_term_ - 1, how_.backoffs_max);
-  return how_.extra_vote_time + static_cast<std::int64_t>(failed) * how_.election_min;
+  return how_.extra_vote_time + ((1 << failed) - 1) * how_.election_min;
 }
 
 void core::reset_election_timer(milliseconds extra) {

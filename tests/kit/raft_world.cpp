@@ -282,7 +282,8 @@ void raft_world::start(node& x) {
   raft::settings how;
   how.self = x.self;
   how.seed = rng_();
-  how.backoffs_max = 0; // only quick elections reach the rare orders that some rules prevent
+  if (seed_ % 2 == 1)
+    how.backoffs_max = 0; // only quick elections reach the rare orders that some rules prevent
   how.request_bytes_max = 1 + any(1000);
   how.in_flight_max = static_cast<std::uint32_t>(1 + any(8));
   how.chunk_bytes = 100 + any(2'000);

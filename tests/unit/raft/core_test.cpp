@@ -283,7 +283,7 @@ TEST_CASE("on slow machines, a pre-vote is repeated soon, and only a vote gets m
   CHECK(requests_at(17'700) == 2);
 }
 
-TEST_CASE("each failed vote gives the next one more time, until there is a leader") {
+TEST_CASE("each failed vote gives the next one twice the time, until there is a leader") {
   settings how;
   how.self = 1;
   core x(how, stored_member{{}, {}, {{1, 2, 3}, {}}, {}, 0}, at(0));
@@ -302,7 +302,7 @@ TEST_CASE("each failed vote gives the next one more time, until there is a leade
     CHECK(time <= 2 * least);
   };
   time_until_pre_vote();
-  for (std::int64_t least : {300, 600, 900, 1'200, 1'200, 1'200})
+  for (std::int64_t least : {300, 600, 1'200, 2'400, 4'800, 4'800})
     check_vote_lasts(least);
   x.step({2, 1, x.term() + 1, append_request{}});
   REQUIRE(x.role() == role::follower);
