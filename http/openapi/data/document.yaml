@@ -31,7 +31,7 @@ document:
             example: {code: 10000, message: parameter missing, data: Required parameter 'ip' type String is not present}
           text/plain: {schema: {type: string}}
       ErrorAdmin:
-        description: An error of nacre's own API. An invalid number is reported as plain text.
+        description: An error of nacre's own API. Some invalid numbers are reported as plain text.
         content:
           application/json: {schema: {$ref: ServerError}, example: {error: no actor has the id 7}}
           text/plain: {schema: {type: string}}
