@@ -24,6 +24,8 @@ function show(description: Description): void {
     deepLinking: true,
     docExpansion: "none",
     defaultModelsExpandDepth: -1,
+    // The schemas are the only description of the fields.
+    defaultModelExpandDepth: 6,
     displayRequestDuration: true,
     plugins: [multilineContent, omitEmptyFields, search, tour],
     requestInterceptor: (call: Call) => prepareCall(call, contextPath),
