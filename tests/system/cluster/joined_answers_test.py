@@ -2,6 +2,7 @@
 
 import concurrent.futures
 import sys
+import time
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import check, check_equal, wait_for
@@ -134,6 +135,7 @@ def test_a_drain_names_its_obstacles_with_codes(run):
         return {x["code"]: x["count"] for x in answer["obstacles"]}
 
     client = Sdk(first)
+    time.sleep(0.01)  # a connection from the millisecond in which the drain starts counts as a client that came back
     wait_for(lambda: first.request("POST", DRAIN)[0] == 200, "another node can take the client")
     found = codes()
     check("load-balancers" in found and found.get("clients") == 1, found)
