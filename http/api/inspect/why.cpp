@@ -96,6 +96,8 @@ struct present_states {
   std::size_t foreign_services = 0;
   /// The request is about a service that exists, maybe without instances.
   bool has_service = false;
+  /// Only one namespace and group were searched.
+  bool is_about_service = false;
   std::vector<std::string> unloaded_sites;
   /// Where else to look. Empty if there are instances.
   std::string_view hint;
@@ -133,6 +135,7 @@ present_states states_here(const node_context& node, const history_filter& wante
           add(service, view);
       });
   } else {
+    result.is_about_service = true;
     auto service = make_service_ref({wanted.namespace_id, wanted.group, wanted.service});
     add(service, node.naming.directory.find(service->view()));
     result.unloaded_sites = unloaded_sites(node, service->view());
@@ -166,6 +169,8 @@ outcome report(const present_states& now, const std::vector<node_history>& nodes
   auto history = merged_history(nodes);
   if (now.found == 0 && now.foreign_services == 0 && !now.has_service && history.empty()) {
     std::string text = "no node remembers such a service or instance";
+    if (now.is_about_service)
+      text += " in this namespace and group. To search all, use nacre find";
     for (auto& x : nodes)
       if (!x.missing.empty())
         text += ". But the history of " + x.node + " is missing: " + x.missing;

@@ -102,4 +102,13 @@ TEST_CASE("a question about nothing, or about something unknown, is refused") {
   CHECK(node.get(path + "instance=10.0.0.9").status == 404);
 }
 
+TEST_CASE("only the search for a service says that it was limited to a namespace and group") {
+  http_node node;
+  auto says_so = [&](const char* query) {
+    return node.get(path + query).body.find("nacre find") != std::string::npos;
+  };
+  CHECK(says_so("service=unknown"));
+  CHECK_FALSE(says_so("instance=10.0.0.9"));
+}
+
 TEST_SUITE_END();
