@@ -58,7 +58,7 @@ void core::tick(steady_time now) {
   if (!leads()) {
     if (!has_active_leader())
       lose_leader();
-    auto round = how_.election_max + extra_vote_time();
+    auto round = how_.election_max + how_.extra_vote_time;
     auto due = yields_ ? election_due_ + 2 * round : election_due_;
     if (leader_ == nobody && now >= due) {
       reset_election_timer();
