@@ -206,6 +206,11 @@ private:
       case 7:
         return kill_actor(i);
       case 8:
+        if (chance(60)) { // the requests of mirrors then alternate between old and new data
+          auto& home = members[moves_.any_home()];
+          line.is_balanced = true;
+          return isolate(home[pick(home.size())]);
+        }
         return cut_way(i, members[site_of[i]][pick(members[site_of[i]].size())]);
       case 9:
         net->heal();
