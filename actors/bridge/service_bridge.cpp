@@ -226,8 +226,8 @@ void service_bridge_state::on(const compare_now& msg) {
 
 void service_bridge_state::on(const survey_nacos& msg) {
   auto i = links.find(msg.link.name);
-  timer.set_after(self, idle_bridge_interval,
-                  context->clock.steady()); // removes the survey when it is over
+  // The timer removes the survey when it is over.
+  timer.set_after(self, idle_bridge_interval, context->clock.steady());
   survey::start given{context, inbox, msg};
   switch (msg.what) {
     case survey_nacos::kind::check:
