@@ -279,7 +279,7 @@ TEST_CASE("on slow machines, a pre-vote is repeated soon, and only a vote gets m
   CHECK(requests_at(6'000) == 0);
   CHECK(requests_at(11'800) == 2);
   x.step({2, 1, 2, vote_answer{true, false}}); // the other member stands in term 2
-  CHECK(requests_at(17'000) == 0);
+  CHECK(requests_at(17'300) == 0);
   CHECK(requests_at(17'700) == 2);
 }
 
