@@ -49,11 +49,14 @@ public:
     return *this;
   }
 
-  response ask(std::size_t i, http_method method, std::string_view target) {
+  response ask(std::size_t i, http_method method, std::string_view target,
+               std::string_view body = {}) {
     auto context = nodes[i].context;
     router routes({context, "10.1.1.1", wall_at(1'700'000'000'000)}, nullptr);
     auto sink = std::make_shared<keeping_sink>();
-    auto answer = routes.handle(as_operator(*context, request_of(method, "METHOD", target)), sink);
+    auto request = as_operator(*context, request_of(method, "METHOD", target));
+    request.body = body;
+    auto answer = routes.handle(request, sink);
     if (!answer) {
       REQUIRE(run_until([&] { return sink->answer.has_value(); }, 5s));
       answer = std::move(sink->answer);
@@ -568,6 +571,53 @@ TEST_CASE("a linearizable read includes acknowledged writes of other nodes, or i
     cluster.get(0, "/nacos/v1/ns/instance/list?serviceName=p&consistency=linearizable");
   CHECK(refused.status == 503);
   CHECK(cluster.get(0, "/nacos/v1/ns/instance/list?serviceName=p").has("1.1.1.9"));
+}
+
+TEST_CASE("a clone at a node that lags includes the acknowledged changes of other nodes") {
+  cluster_api cluster;
+  cluster.run_all();
+  json_document named(text_of(parsed(cluster.get(0, "/nacos/v1/ns/raft/leader")).root["leader"]));
+  std::size_t leader = 0;
+  while (cluster.address(leader) != text_of(named.root()["ip"]))
+    REQUIRE(++leader < 3);
+  auto follower = (leader + 1) % 3;
+  auto publish = [&](const std::string& name, const std::string& content) {
+    auto target = "/nacos/v1/cs/configs?group=G&dataId=" + name + "&content=" + content;
+    REQUIRE(cluster.ask(leader, http_method::post, target).status == 200);
+  };
+  auto publish_unseen = [&](const std::string& name, const std::string& content) {
+    cluster.cut_way(leader, follower);
+    publish(name, content);
+    cluster.net->heal();
+  };
+  publish("source", "first");
+  cluster.run(1s);
+  auto id = cluster.nodes[follower].context->configs.table.find({"public", "G", "source"})->id;
+  auto clone = [&](const std::string& more) {
+    return cluster.ask(follower, http_method::post,
+                       "/nacos/v3/admin/cs/config/clone?namespaceId=public&policy=OVERWRITE" + more,
+                       R"([{"targetDataId":"copy","configId":)" + std::to_string(id) + "}]");
+  };
+  auto copy = [&] {
+    cluster.run(1s);
+    return cluster.get(leader, "/nacos/v1/cs/configs?group=G&dataId=copy").text;
+  };
+  parsed preview(clone("&preview=true"));
+  auto if_unchanged = "&ifVersion=" + text_of(preview.root["data"]["digest"]);
+  SUBCASE("nothing has changed") {
+    CHECK(clone(if_unchanged).status == 200);
+    CHECK(copy() == "first");
+  }
+  SUBCASE("the target has changed since the preview") {
+    publish_unseen("copy", "theirs");
+    CHECK(clone(if_unchanged).status == 409);
+    CHECK(copy() == "theirs");
+  }
+  SUBCASE("the source has changed") {
+    publish_unseen("source", "second");
+    CHECK(clone("").status == 200);
+    CHECK(copy() == "second");
+  }
 }
 
 TEST_CASE("a linearizable read is handled on its connection's thread or in the background") {
