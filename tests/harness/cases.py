@@ -35,8 +35,8 @@ def run_cases(cases, play, at_a_time=1):
             return "not applicable", f": {reason}"
         except Unavailable as reason:
             return "skipped", f": {reason}"
-        except Exception:
-            return "failed", "\n" + traceback.format_exc()
+        except Exception as error:  # the summary of a stage only has the first lines
+            return "failed", f": {error!r:.400}\n{traceback.format_exc()}"
         return "passed", ""
 
     check(cases, "no test has such a name")
