@@ -124,6 +124,7 @@ private:
       audit_.finish(result);
       return sink_->post(done_reply(speaks_, result));
     }
+    memory_ = {}; // a handler that keeps a copy of the request reserves it again
     // Handle the request on the connection's thread, not in the actor.
     sink_->run_there([&owner = owner_, request = request_, sink = sink_, then = then_] {
       owner.resume(request->get(), sink, then);
@@ -134,7 +135,7 @@ private:
   const std::shared_ptr<const kept_request> request_;
   const dialect speaks_;
   const std::shared_ptr<reply_sink> sink_;
-  const address_budget::share memory_;
+  address_budget::share memory_;
   detours then_;
   audited_call audit_;
 };

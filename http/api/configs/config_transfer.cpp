@@ -511,7 +511,8 @@ std::vector<api_call> config_transfer_calls() {
   using enum http_method;
   using enum api_style;
   constexpr auto from = uncached(all_in_namespace);
-  constexpr auto to = uncached(all_in_target);
+  // A node that lags would copy an old source, and accept the digest of an outdated preview.
+  constexpr call_details to{.config = all_in_target, .is_confirmed = true, .headers = never_cached};
   constexpr auto save = "Exports configurations as an archive";
   constexpr auto load = "Imports an archive of configurations";
   constexpr auto copy = "Copies configurations to another namespace or to other names";

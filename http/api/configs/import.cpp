@@ -188,7 +188,7 @@ std::optional<reply> import_call(http_call& c) {
 } // namespace
 
 std::vector<api_call> import_calls() {
-  constexpr call_details more{.config = all_in_namespace};
+  constexpr call_details more{.config = all_in_namespace, .is_confirmed = true};
   // `plan_import` checks the permission for each step.
   return {{http_method::post, "/nacre/admin/import", main_api, import_call, api_style::own,
            needs_login(reveals::permitted), cost::transfer,
