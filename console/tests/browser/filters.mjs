@@ -169,9 +169,9 @@ test("filter: a search finds what has gone, and host names, with the exact match
 });
 
 test("filter: the overview names the service of a failing health check, and leads to it", async page => {
-  // Nothing listens on this port.
+  // The nodes of this test probe nothing, so the instance keeps the state that it starts with.
   const place = { serviceName: "0-ailing", namespaceId: finance.id, groupName: "0" };
-  const instance = { ...place, ip: "127.0.0.1", port: 1, ephemeral: false };
+  const instance = { ...place, ip: "127.0.0.1", port: 1, ephemeral: false, healthy: false };
   await post("v3/admin/ns/instance", instance);
   await open(page, "", "text=/health checks?, in (the service|services such as) /");
   const notice = page.locator(".notice", { hasText: "health check" });
