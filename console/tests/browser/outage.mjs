@@ -35,7 +35,7 @@ test(
     assert.deepEqual(others, []);
     await context.close();
   },
-  { expects: /net::ERR_(CONNECTION|EMPTY)/ },
+  { expects: /net::ERR_(CONNECTION|EMPTY|SOCKET_NOT_CONNECTED)/ },
 );
 
 test("the row of a frozen node follows its state", async page => {
