@@ -1,7 +1,18 @@
 /** Changes of configurations, from the editor to the history. */
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
-import { ask, becomes, button, change, changes, keepPicture, open, rewrite, test } from "./kit.mjs";
+import {
+  ask,
+  becomes,
+  button,
+  change,
+  changes,
+  keepPicture,
+  open,
+  reloadCurrent,
+  rewrite,
+  test,
+} from "./kit.mjs";
 import {
   gateway,
   limit,
@@ -49,7 +60,7 @@ test("a change is published to some clients first, then to others, and to all", 
   // Until the page has followed an Undo, it shows a similar version, which the node would refuse.
   const openCurrent = async () => {
     await open(page, `configurations/${notes}?ns=public&tab=gray`, "table");
-    await page.reload();
+    await reloadCurrent(page);
   };
   const toSome = async () => {
     await write(page, "gray");

@@ -135,6 +135,7 @@ test(
     await button(page.getByRole("dialog"), "Save").click();
     await page.getByText("Someone else has changed").waitFor();
     await page.keyboard.press("Escape");
+    await page.getByRole("row").filter({ hasText: "127.0.0.3" }).waitFor();
     await change(page, "Stop…", "Stop gray release");
     await open(page, "audit", `text=Stop gray release beta.txt in ${staging.name}`);
   },

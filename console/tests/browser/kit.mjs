@@ -172,6 +172,27 @@ export async function open(page, place, content = "h1") {
   await page.locator("main").locator(content).filter({ visible: true }).first().waitFor();
 }
 
+let reloads = 0;
+
+/**
+ * Reloads the page with all changes so far. The node shares each answer between pages for a moment,
+ * so this gives the parts of the page names that no earlier read has had.
+ */
+export async function reloadCurrent(page) {
+  const caughtUp = { serviceName: "any", consistency: "linearizable" };
+  await ask("v1/ns/instance/list", caughtUp, { node: 0 });
+  const mark = `reload=${++reloads}`;
+  await page.route(/admin\/live/, route => {
+    const url = new URL(route.request().url());
+    const parts = url.searchParams.getAll("part");
+    url.searchParams.delete("part");
+    for (const x of parts)
+      url.searchParams.append("part", x + (x.includes("?") ? "&" : "?") + mark);
+    return route.continue({ url: url.href });
+  });
+  await page.reload();
+}
+
 /** Lets `edit` change each part of the page that contains `path` before the page gets it. */
 export const rewrite = (page, path, edit) =>
   page.route(/admin\/live/, async route => {

@@ -1,7 +1,8 @@
 /** Two users edit, roll back and import the same configurations, in a seeded random order. */
 import assert from "node:assert/strict";
+import { isDeepStrictEqual } from "node:util";
 import { append, download, keyOf, previewImport, publish } from "./config-steps.mjs";
-import { arrive, ask, becomes, button, open, test } from "./kit.mjs";
+import { arrive, ask, becomes, button, open, reloadCurrent, test } from "./kit.mjs";
 import { staging } from "./sample.mjs";
 
 const names = ["rival-a.txt", "rival-b.txt"];
@@ -11,8 +12,13 @@ const seed = Number(process.env.SEED ?? 1);
 let state = (seed % 2_147_483_646) + 1;
 const pick = all => all[(state = (state * 48_271) % 2_147_483_647) % all.length];
 
-const stored = async dataId =>
-  (await ask("v3/console/cs/config", { ...keyOf(dataId, staging.id) }, { node: 0 })).data.content;
+async function record(dataId) {
+  const fields = { ...keyOf(dataId, staging.id), withVersion: true };
+  return (await ask("v3/console/cs/config", fields, { node: 0 })).data;
+}
+
+const stored = async dataId => (await record(dataId)).content;
+const versionsOf = dataIds => Promise.all(dataIds.map(async x => (await record(x)).version));
 
 const counts = { replaced: 0, refused: 0 };
 
@@ -25,9 +31,16 @@ async function shownIn(dialog) {
   return (await dialog.locator(".cm-merge-a .cm-line").allTextContents()).join("\n");
 }
 
-/** Confirms a dialog. It must work if the user has seen all that it replaces, and only then. */
-async function confirm(page, name, seen) {
-  const read = () => Promise.all(Object.keys(seen).map(stored));
+/**
+ * Lets the other user act, and then confirms a dialog. This must work if nobody has changed what it
+ * replaces, and only then. A content that was changed and changed back has a new version.
+ */
+async function* confirm(page, name, seen) {
+  const dataIds = Object.keys(seen);
+  const seenVersions = await versionsOf(dataIds);
+  yield;
+  const isUnchanged = isDeepStrictEqual(await versionsOf(dataIds), seenVersions);
+  const read = () => Promise.all(dataIds.map(stored));
   const before = await read();
   const isChange = x => x.request().method() === "POST" && !/preview|configs\/check/.test(x.url());
   const [answer] = await Promise.all([
@@ -36,7 +49,7 @@ async function confirm(page, name, seen) {
   ]);
   if (answer.ok()) assert.deepEqual(Object.values(seen), before);
   else assert.deepEqual(await read(), before);
-  assert.equal(answer.ok(), Object.values(seen).join() === before.join());
+  assert.equal(answer.ok(), isUnchanged);
   ++counts[answer.ok() ? "replaced" : "refused"];
   if (answer.ok()) await page.getByRole("dialog").waitFor({ state: "detached" });
   return answer.ok();
@@ -52,7 +65,7 @@ async function* edit(page, dataId) {
   const line = `line ${++lines}`;
   await append(page, `\n${line}`);
   yield;
-  await page.reload(); // so that the page doesn't change while a button is chosen
+  await reloadCurrent(page); // so that the page doesn't change while a button is chosen
   await page.locator(".cm-content").waitFor();
   const merge = button(page, "Merge…");
   if (await merge.isVisible()) {
@@ -63,8 +76,7 @@ async function* edit(page, dataId) {
   }
   await button(page, "Publish…").click();
   const seen = await shownIn(dialog);
-  yield;
-  if (await confirm(page, "Publish", { [dataId]: seen })) {
+  if (yield* confirm(page, "Publish", { [dataId]: seen })) {
     const now = (await stored(dataId)).split("\n");
     assert.deepEqual(
       [...seen.split("\n"), line].filter(x => !now.includes(x)),
@@ -79,10 +91,10 @@ async function* edit(page, dataId) {
 
 async function* rollBack(page, dataId) {
   await open(page, `configurations/${dataId}?ns=${staging.id}&tab=history`, "table");
+  await reloadCurrent(page);
   await button(page, "Roll back…").click();
   const seen = await shownIn(page.getByRole("dialog"));
-  yield;
-  await confirm(page, "Roll back", { [dataId]: seen });
+  yield* confirm(page, "Roll back", { [dataId]: seen });
 }
 
 async function* importAll(page, _dataId, file) {
@@ -90,8 +102,7 @@ async function* importAll(page, _dataId, file) {
   await previewImport(page, file, "Overwrite");
   const seen = {};
   for (const x of names) seen[x] = await stored(x);
-  yield;
-  await confirm(page, "Import", seen);
+  yield* confirm(page, "Import", seen);
 }
 
 async function* work(page, file) {

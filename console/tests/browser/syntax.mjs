@@ -12,7 +12,18 @@ import {
   publish,
   put,
 } from "./config-steps.mjs";
-import { ask, becomes, button, change, changes, keepPicture, open, plan, test } from "./kit.mjs";
+import {
+  ask,
+  becomes,
+  button,
+  change,
+  changes,
+  keepPicture,
+  open,
+  plan,
+  reloadCurrent,
+  test,
+} from "./kit.mjs";
 import { staging } from "./sample.mjs";
 
 const { refusing, reasons } = plan.sample;
@@ -76,7 +87,7 @@ test("syntax: a broken gray version is forced, and so is its way to all clients"
   await becomes(grays, [["beta", "10.20.5.7"]]);
   await button(page, "Publish to all…").waitFor(); // its content has been read
   await changes(page, grays, () => change(page, "Stop…", "Stop gray release"), []);
-  await page.reload();
+  await reloadCurrent(page);
   await change(page, "Publish to all…", "Publish anyway");
   await becomes(content("gray.yaml", refusing), valid + slip);
 });
