@@ -83,7 +83,8 @@ async function* edit(page, dataId) {
       [],
     );
   } else {
-    await button(dialog, "Merge").waitFor();
+    if ((await stored(dataId)) === seen) await dialog.getByText("Someone else has").waitFor();
+    else await button(dialog, "Merge").waitFor();
     await button(dialog, "Cancel").click();
     await button(page, "Discard changes").click();
   }
