@@ -71,7 +71,8 @@ fs::path data_folder_of(const fs::path& process,
        file.increment(ignored)) {
     auto target = fs::read_symlink(file->path(), ignored);
     listens = listens || sockets.contains(target.string());
-    if (target.filename() == "store.db")
+    // A node can still be backed up after its store was deleted.
+    if (target.filename() == "store.db" || target.filename() == "store.db (deleted)")
       folder = target.parent_path();
   }
   return listens ? folder : fs::path();
