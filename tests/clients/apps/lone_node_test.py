@@ -1,6 +1,8 @@
 """A node misses changes, and starts alone. Running listeners with real SDKs keep their contents, and a new Spring
 application starts."""
 
+import time
+
 from tests.clients.apps import stacks
 from tests.clients.sdks import kits
 from tests.clients.sdks.clients import Client
@@ -15,6 +17,8 @@ CHANGED, CREATED = "app.yaml", "created.yaml"
 WATCHED_S = 35
 # The SDKs try the nodes in turn, with growing pauses.
 RECONNECTED_S = 3 * TIMEOUT_S
+# While its listen request is under way, the Go SDK loses new listeners and notifications.
+PAUSE_S = max(x.drops_notifications_for_s for x in KITS)
 
 
 def content(version):
@@ -29,6 +33,7 @@ class Listener:
         for data_id in (CHANGED, CREATED):
             self.call("get", data_id)
             self.call("listen", data_id)
+            time.sleep(PAUSE_S)
 
     def call(self, do, data_id):
         return self.client.call(do, group=stacks.GROUP, dataId=data_id)
@@ -68,6 +73,7 @@ def await_listeners(node, count):
 
 def publish(node, version):
     for data_id in (CHANGED, CREATED):
+        time.sleep(PAUSE_S)
         node.publish(data_id, content(version), stacks.GROUP)
 
 
