@@ -180,26 +180,28 @@ std::optional<reply> router::enqueue(const http_call& c, detours made, queue_kin
   return std::nullopt;
 }
 
+std::optional<reply> router::confirm(http_call& c, detours made, bool audits_failure) const {
+  auto memory = bodies().take(c.request.remote_ip, c.request.size());
+  if (!memory)
+    return done_reply(c.speaks, {ec::unavailable, "too many requests wait for a confirmation"});
+  made.confirmed = true;
+  if (audits_failure)
+    c.audit = audited::everything;
+  auto audit = audits_failure ? audited_request(c) : audited_call();
+  caf::anon_send(env_.context->store.raft.get(),
+                 confirm_reads{std::make_shared<waiting_request>(*this, c, made, std::move(memory),
+                                                                 std::move(audit))});
+  return std::nullopt;
+}
+
 std::optional<reply> router::call(http_call& c, const api_call& found, detours made) const {
   bool is_relayed = found.style == api_style::own && names_other_node(c);
   if (found.more.direct && (is_relayed || c.internal()))
     return own_error(400, "this call only answers requests that are sent to the node itself");
   if (is_relayed)
     made.confirmed = true; // the nodes that answer take this step
-  if (!made.confirmed && found.can_be_confirmed() && wants_confirmation(c)) {
-    auto memory = bodies().take(c.request.remote_ip, c.request.size());
-    if (!memory)
-      return done_reply(c.speaks, {ec::unavailable, "too many requests wait for a confirmation"});
-    // Queries on this node then return every change that any node had acknowledged before.
-    made.confirmed = true;
-    if (found.more.is_confirmed)
-      c.audit = audited::everything;
-    auto audit = found.more.is_confirmed ? audited_request(c) : audited_call();
-    caf::anon_send(env_.context->store.raft.get(),
-                   confirm_reads{std::make_shared<waiting_request>(
-                     *this, c, made, std::move(memory), std::move(audit))});
-    return std::nullopt;
-  }
+  if (!made.confirmed && found.can_be_confirmed() && wants_confirmation(c))
+    return confirm(c, made, found.more.is_confirmed);
   auto costs = c.slot || !env_.queues ? cost::small : cost_of(c, is_relayed);
   if (costs.always_waits)
     return enqueue(c, made, costs.queue);
@@ -320,8 +322,12 @@ std::optional<reply> router::answer_long(http_call& c, std::string_view path, de
   }
   if (auto refused = refuse_unready(c))
     return refused;
-  if (auto costs = row.costs.fixed(); costs.always_waits && !c.slot && env_.queues)
+  if (auto costs = row.costs.fixed(); costs.always_waits && !c.slot && env_.queues) {
+    // In the queue, the confirmation would need the memory of the body a second time.
+    if (row.more.is_confirmed && !made.confirmed)
+      return confirm(c, made, false);
     return enqueue(c, made, costs.queue);
+  }
   if (!c.slot) // a queue handles one request at a time, and must not keep I/O threads waiting
     c.turn = c.context().memory.turn_for(c.request.body.size());
   if (auto refused = read_parameters(c))

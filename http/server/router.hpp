@@ -90,6 +90,9 @@ private:
   /// Handles the request again once its password has been checked.
   std::optional<reply> check_password(const http_call& c, const credentials& login,
                                       detours made) const;
+  /// Handles the request again once queries include every change that any node has acknowledged.
+  /// @param audits_failure only once the sender and the parameters have been checked
+  std::optional<reply> confirm(http_call& c, detours made, bool audits_failure) const;
   /// Calls the handler. Linearizable reads, and calls with a queue, are handled later.
   std::optional<reply> call(http_call& c, const api_call& found, detours made) const;
   /// Handles the request again on the thread of this queue.

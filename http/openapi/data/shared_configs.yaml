@@ -105,7 +105,7 @@ parameters:
     default: false
     in: query
     description: "Makes an import or a clone return its plan and a `digest`, and change nothing.
-      A plain publish ignores it, and publishes."
+      In v3 and below `/nacre`, it needs a majority of the nodes. A plain publish ignores it, and publishes."
   digest.configs:
     type: string
     in: query

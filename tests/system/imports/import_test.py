@@ -221,6 +221,13 @@ def test_a_change_after_the_preview_is_not_overwritten(node):
     check_equal((send(digest=digest)[0], content(node, "a.yml")), (409, "second"), "the import")
 
 
+def test_a_body_may_take_most_of_the_memory_of_its_address(node):
+    node.start(settings=[f"nacre.limits.body-bytes={64 << 20}"])  # a quarter is for one address
+    body = '{"configs":[{"groupName":"DEFAULT_GROUP","dataId":"a.yml","content":"imported"}]}'.ljust(9 << 20)
+    status, text = node.request("POST", "/nacre/admin/import", {"Content-Type": "application/json"}, body)
+    check_equal((status, content(node, "a.yml")), (200, "imported"), text)
+
+
 def test_an_interrupted_import_is_completed_by_the_next(node):
     node.start()
     contents = {f"{x}.yml": f"number: {x}\n" * 50 for x in range(5000)}
