@@ -199,13 +199,15 @@ def cancel_stream(echo):
     check(echo.await_calls(1)["unsent"] == 0, "something waits to be sent")
 
 
-def slow_reader(echo):
-    answers = echo.many(300, 65_536)
-    next(answers)
-    echo.await_calls(2)
-    check(echo.seen()["unsent"] > 0, "nothing waits")
-    echo_stream(echo, (0, 1_000, MIB))
-    check(sum(len(x) == 65_536 for x in answers) == 299, "messages are missing")
+def slow_reader(_):
+    # By default, the window grows with the throughput, and can take all the messages.
+    with Echo(PLAIN, [("grpc.http2.bdp_probe", 0)]) as echo:
+        answers = echo.many(300, 65_536)
+        next(answers)
+        echo.await_calls(2)
+        check(echo.seen()["unsent"] > 0, "nothing waits")
+        echo_stream(echo, (0, 1_000, MIB))
+        check(sum(len(x) == 65_536 for x in answers) == 299, "messages are missing")
 
 
 def gzip(_):
