@@ -20,30 +20,31 @@ def test_a_bridge_copies_from_and_to_a_nacos_cluster(run):
     check_copies(run, nacos.start_cluster(run)[0])
 
 
-def test_a_nacos_with_open_clients_and_a_closed_admin_api_moves_to_an_open_node(run):
+def test_a_nacos_with_open_clients_and_a_closed_admin_api_moves_to_a_node_with_the_same_switches(run):
     old = nacos.start(run, auth=True, properties={"nacos.core.auth.enabled": "false"})
-    check_copies(run, old)
-    node = run.node()
-    node.start()
-    output = command(node, "bridge", "check", old.url, "--user", old.user, typed=old.password)
-    check("note: the admin API of Nacos needs a login" in output, output)
+    switches = ("nacos.core.auth.admin.enabled", "nacos.core.auth.console.enabled")
+    check_refused(run, old, " and ".join(switches))
+    check_copies(run, old, [f"{x}=true" for x in switches])
 
 
 def test_a_nacos_with_logins_gets_no_bridge_from_an_open_node(run):
-    old = nacos.start(run, auth=True)
+    check_refused(run, nacos.start(run, auth=True), AUTH_ON)
+
+
+def check_refused(run, old, remedy):
     node = run.node()
     node.start()
     for name, wanted in (("check", 10), ("add", 1)):
         status, output = attempt(node, "bridge", name, old.url, "--user", old.user, typed=old.password)
-        check(status == wanted and "Nacos needs a login" in output and AUTH_ON in output, f"status {status}: {output}")
+        check(status == wanted and "Nacos needs a login" in output and remedy in output, f"status {status}: {output}")
     check_equal(node.get("/nacre/admin/bridges")["bridges"], [], "the bridges")
 
 
-def check_copies(run, old):
+def check_copies(run, old, switches=()):
     is_closed = NacosApi(old.address, None, None).request("GET", f"{INSTANCE}/list", serviceName="any")[0] == 403
     node = run.node()
-    node.start(settings=[AUTH_ON] if is_closed else [])
-    if is_closed:
+    node.start(settings=[AUTH_ON] if is_closed else switches)
+    if is_closed or switches:
         node.set_password("nacos", password := secrets.token_hex(16))
         node.token = node.await_login("nacos", password)
     service = f"nacre-test-{secrets.token_hex(8)}"
