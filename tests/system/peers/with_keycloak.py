@@ -143,7 +143,9 @@ def test_a_token_of_keycloak_for_another_application_is_no_login(run):
 
     trusting, _ = start_node(run, realm, "nacre.auth.oidc.audiences=nacre")
     check_equal(backup_refusal(trusting, of_wiki), None, "the wiki's token with a listed audience")
-    check_equal(backup_refusal(trusting, own["id_token"]), None, "an ID token with a listed audience")
+    check("realm_access" not in claims_of(own["id_token"]), "Keycloak's ID token has roles")
+    check_equal(backup_refusal(trusting, own["id_token"]), "authorization failed!", "an ID token with a listed audience")
+    check(trusting.get("/nacre/admin/me", accessToken=own["id_token"])["user"].startswith("oidc:alice"), "its user")
 
 
 def test_a_name_at_keycloak_is_a_label_and_a_removal_ends_its_logins(run):
