@@ -9,8 +9,10 @@ parameters:
   metadata: {type: string, description: "Replaces the metadata part, as a JSON object of strings. `{}` removes it."}
   reason: {type: string, description: "A note of at most 256 bytes. Each reason has its own offline entry."}
   reason.entry: {type: string, description: "With `part=offline`: the reason of the entry."}
-  part.ignored: {type: string, hidden: true, description: Has no effect here.}
-  part: {type: string, enum: [offline, online, weight, metadata], description: Removes only this part.}
+  part:
+    type: string
+    enum: [offline, online, weight, metadata]
+    description: Removes only this part, unless the request has a value for it.
   release.ignored: {type: boolean, hidden: true, description: Has no effect here.}
   release:
     type: boolean
@@ -168,11 +170,14 @@ operations:
       instance is not registered and its override has an end, that override stays unchanged, unless the request has
       `for` or `enabled=true`.
     parameters: [target, enabled, weight, metadata, reason, for, preview, groupName.scope, until, release, ifVersion,
-                 part.ignored]
+                 part]
     returns: {$ref: OverrideReport}
   - routes:
       DELETE /nacre/admin/overrides: removeOverrides
-    parameters: [target, preview, groupName.scope, part, reason.entry, ifVersion, release.ignored]
+    description: >-
+      With `part` and a value for it, this call sets that value, as `PUT` does. So an entry of `undo` works with both.
+    parameters: [target, preview, groupName.scope, part, reason.entry, ifVersion, enabled, weight, metadata, for, until,
+                 release]
     returns: {$ref: OverrideReport}
   - routes:
       POST /nacre/admin/overrides/undo: undoOverrides
