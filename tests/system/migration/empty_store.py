@@ -15,6 +15,7 @@ PROBE, PROBE_PORT = "in-the-empty-store", 9100
 def start_nacos_with_the_wrong_store(site):
     """The operator notices it, and starts Nacos with the right one."""
     before = configurations_in_nacre(site)
+    site.kill_nacos()
     start_empty(site, "wrong")
     throughout(lambda: check_same(before, configurations_in_nacre(site)), REMOVED_S)
     status = site.operator.refusal("bridge", "status")
@@ -37,6 +38,7 @@ def clear_nacos(site):
     before = kept()
     check_equal(sum(len(before["instances", x]) for x in ("db", "last")), len(site.database_ports) + 1,
                 "persistent instances")
+    site.kill_nacos("the move is finished, and Nacos doesn't answer")
     start_empty(site, "cleared")
     throughout(lambda: check_same(before, kept()), REMOVED_S)
     eventually(lambda: not ports_of(site.new[0], PROBE), SETTLED_S, "the copy of an ephemeral instance ends")
@@ -49,7 +51,6 @@ def use_store(site, name):
 
 def start_empty(site, store):
     """Returns when the bridge reads the empty Nacos. It leaves a copy of an instance that has ended there."""
-    site.kill_nacos()
     use_store(site, store)
     site.launch_nacos()
     site.old[0].create_admin()

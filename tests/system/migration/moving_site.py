@@ -66,10 +66,10 @@ class Site:
     def add_bridge(self):
         self.operator.type("bridge", "add", *self.link(), typed=self.bridge_user[1])
 
-    def kill_nacos(self):
+    def kill_nacos(self, wanted_status="no connection to Nacos"):
         for server in self.old:
             server.kill()
-        self.operator.await_output("status", "no connection to Nacos")
+        self.operator.await_output("status", wanted_status)
 
     def launch_nacos(self):
         start_all(self.old)
