@@ -12,11 +12,7 @@
 /// refuse that header of Debian 12.
 namespace nacre {
 
-namespace {
-
-// Without recursion, deep nesting can't exhaust the stack.
-constexpr unsigned parse_flags = rapidjson::kParseIterativeFlag | rapidjson::kParseFullPrecisionFlag
-                                 | rapidjson::kParseValidateEncodingFlag;
+namespace detail {
 
 struct json_parts {
   bool is_object = false;
@@ -28,6 +24,17 @@ struct json_parts {
 /// An array is followed by its elements, and an object by its keys and values in turn.
 using json_token = std::variant<std::nullptr_t, bool, std::int64_t, std::uint64_t, double,
                                 std::string_view, json_parts>;
+
+} // namespace detail
+
+using detail::json_parts;
+using detail::json_token;
+
+namespace {
+
+// Without recursion, deep nesting can't exhaust the stack.
+constexpr unsigned parse_flags = rapidjson::kParseIterativeFlag | rapidjson::kParseFullPrecisionFlag
+                                 | rapidjson::kParseValidateEncodingFlag;
 
 const json_token* token_of(const void* value) { return static_cast<const json_token*>(value); }
 
