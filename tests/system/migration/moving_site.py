@@ -4,7 +4,7 @@ import concurrent.futures
 import itertools
 import secrets
 
-from tests.harness.checks import TIMEOUT_S, eventually, wait_for
+from tests.harness.checks import TIMEOUT_S, Failed, eventually, wait_for
 from tests.harness.nodes import AUTH_ON, INSTANCE, start_all
 from tests.harness.peers import nacos
 from tests.harness.proxy import Proxy
@@ -98,7 +98,12 @@ class Site:
             list(pool.map(action, pairs or self.pairs))
 
     def await_content(self, server, data_id, content):
-        eventually(lambda: content_of(server, data_id) == content, SETTLED_S, f"{server.address} has {data_id}")
+        try:
+            eventually(lambda: content_of(server, data_id) == content, SETTLED_S, f"{server.address} has {data_id}")
+        except Failed:  # this shows whether the bridge or Nacos has lost it
+            print({x.address: content_of(x, data_id) for x in (*self.old, *self.new)})
+            print(*(self.operator.attempt("bridge", x)[1] for x in ("status", "diff")))
+            raise
 
     def await_copies_in_both_directions(self):
         """A new service and a changed configuration on each side reach the other one."""
