@@ -41,11 +41,11 @@ TEST_CASE("instances are selected in proportion to their weights") {
   auto filtered = shares([&] { return list.select([](auto& x) { return x.ip != "c"; }); });
   int key = 0;
   auto sticky = shares([&] { return list.select_for(std::to_string(++key)); });
-  for (auto& found : {one, sticky}) {
-    CHECK(found.size() == 3);
-    CHECK(std::abs(found.at("a") - 0.1) < 0.01);
-    CHECK(std::abs(found.at("b") - 0.2) < 0.01);
-    CHECK(std::abs(found.at("c") - 0.7) < 0.01);
+  for (auto* found : {&one, &sticky}) {
+    CHECK(found->size() == 3);
+    CHECK(std::abs(found->at("a") - 0.1) < 0.01);
+    CHECK(std::abs(found->at("b") - 0.2) < 0.01);
+    CHECK(std::abs(found->at("c") - 0.7) < 0.01);
   }
   CHECK(std::abs(filtered.at("a") - 1 / 3.0) < 0.01);
   CHECK(std::abs(filtered.at("b") - 2 / 3.0) < 0.01);
