@@ -370,7 +370,7 @@ void service_state::on(const instance_metadata_changed& msg) {
 }
 
 void service_state::on(const delete_service& msg) {
-  bool visible = load_stored(); // the stored settings were already removed
+  bool visible = load_stored(); // the store may already have later changes
   if (table->publications().empty()) {
     visible = visible || table->listed();
     table->mark_deleted(context->next_ref_time());

@@ -381,7 +381,7 @@ void service_table::unlist(wall_time now) {
 }
 
 void service_table::mark_deleted(wall_time now) {
-  if (listed())
+  if (listed() && !metadata()) // with settings, it has been created again in the meantime
     unlist(now);
   change().has_lost_instances = false;
 }

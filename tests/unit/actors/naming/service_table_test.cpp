@@ -264,6 +264,22 @@ TEST_CASE("an ended service keeps only its subscribers and overrides") {
   CHECK(after->ref_time > before->ref_time);
 }
 
+TEST_CASE("a deletion unlists a service, unless it has been created again") {
+  for (auto settings : {service_metadata_ptr(), metadata_with({{"zone", "new"}})}) {
+    service_table table(service, wall_at(0));
+    table.set_stored(nullptr, metadata_with({}), wall_at(1));
+    table.publish(publish_of(make_lease(client(1))), wall_at(2));
+    table.withdraw(client(1), wall_at(3));
+    REQUIRE(table.make_view()->has_lost_instances);
+    table.set_stored(nullptr, settings, wall_at(4));
+    table.mark_deleted(wall_at(4));
+    table.set_stored(nullptr, settings, wall_at(5)); // for the creation's own message
+    CHECK(table.listed() == (settings != nullptr));
+    CHECK(table.kind() == (settings ? service_kind::ephemeral : service_kind::undecided));
+    CHECK_FALSE(table.make_view()->has_lost_instances);
+  }
+}
+
 TEST_CASE("a restarted service continues from its predecessor and repeats nothing") {
   service_table former(service, wall_at(5'000));
   for (int port = 1; port <= 3; ++port)
