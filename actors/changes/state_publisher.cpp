@@ -54,6 +54,11 @@ std::string subject_of(const replicated::change& x) {
   return {};
 }
 
+template <class... Changes>
+bool is_one_of(const entries_committed::effect& x) {
+  return x.change && (std::holds_alternative<Changes>(*x.change) || ...);
+}
+
 } // namespace
 
 void state_publisher_state::start(node_context_ptr ctx) {
@@ -93,9 +98,17 @@ void state_publisher_state::publish_part() {
   auto visible =
     std::make_shared<countdown>([publisher] { caf::anon_send(publisher, part_is_seen{}); });
   auto left = context->store.is_shown ? part_size : part_size_at_start;
+  bool removes_instances = false;
   while (left > 0 && !batch.effects.empty()) {
-    left = batch.effects.front().is_step ? 0 : left - 1;
-    publish_effect(batch.effects.front(), visible);
+    auto& next = batch.effects.front();
+    // Instances reach their service through a shard. A deletion or new settings would overtake
+    // them, and must wait for the next part.
+    if (removes_instances
+        && is_one_of<replicated::service_removed, replicated::metadata_changed>(next))
+      break;
+    removes_instances = removes_instances || is_one_of<replicated::instance_removed>(next);
+    left = next.is_step ? 0 : left - 1;
+    publish_effect(next, visible);
     batch.effects.pop_front();
   }
   if (batch.effects.empty())

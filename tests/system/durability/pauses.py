@@ -13,7 +13,7 @@ import urllib.parse
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.grpc_wire import CallFailed, connect_sdk
 from tests.harness.linux import held_thread
-from tests.harness.nodes import CONFIGS
+from tests.harness.nodes import CONFIGS, INSTANCE
 from tests.system.durability.callers import SUCCESS
 from tests.system.durability.site import GROUP, await_leader, publish_everywhere, start
 from tests.system.publishing.command import ROLLOUTS
@@ -25,6 +25,7 @@ SHORTEST_PAUSE_S = 2
 BUSY_S = 0.3
 # The node's threads race when it resumes, so each kind of request gets several chances.
 CONNECTIONS = 4
+SERVICE = "/nacos/v2/ns/service"
 
 
 def send_over_http(connection, method, name):
@@ -171,3 +172,25 @@ def test_follower_that_lacks_a_rollout_ends_it_with_the_formal_content(site):
             follower.process.send_signal(signal.SIGCONT)
             check_equal(caller.getresponse().read(), b"true", "the answer to the publish")
         wait_for(lambda: not any(x.get(ROLLOUTS)["rollouts"] for x in nodes), "the rollout has ended")
+
+
+def test_follower_applies_missed_changes_of_a_service_in_their_order(site):
+    nodes = site.cluster()
+    start(*nodes)
+    leader = await_leader(*nodes)
+    follower = next(x for x in nodes if x is not leader)
+    deleted, renewed = ([f"{kind}-{i}" for i in range(CONNECTIONS)] for kind in ("deleted", "renewed"))
+    persistent = {"ip": "127.0.0.7", "port": 1, "ephemeral": "false"}
+    with paused(follower):
+        for name in deleted + renewed:
+            leader.register(name, **persistent)
+            check_equal(leader.request("DELETE", INSTANCE, serviceName=name, **persistent)[0], 200, "the removal")
+            check_equal(leader.request("DELETE", SERVICE, serviceName=name)[0], 200, "the deletion")
+        for name in renewed:
+            check_equal(leader.request("POST", SERVICE, serviceName=name, ephemeral="true")[0], 200, "the creation")
+    publish_everywhere([leader, follower], "later", "1")
+    follower.get(f"{INSTANCE}/list", serviceName="any", consistency="linearizable")  # waits for all changes
+    check_equal(sorted(follower.get(f"{SERVICE}/list")["data"]["services"]), renewed, "the services of the follower")
+    for name in renewed:
+        leader.register(name, "127.0.0.8")
+        wait_for(lambda: follower.get(f"{INSTANCE}/list", serviceName=name)["hosts"], f"the follower lists {name}")
