@@ -95,6 +95,9 @@ endif()
 find_package(Threads REQUIRED)
 find_package(Boost 1.74 CONFIG REQUIRED)
 find_package(spdlog REQUIRED)
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND fmt_VERSION_MAJOR EQUAL 10)
+  add_compile_definitions(FMT_CONSTEVAL=) # clang rejects that version's check of its own format strings
+endif()
 find_package(simdjson REQUIRED)
 find_package(ZLIB REQUIRED)
 find_package(SQLite3 3.35 REQUIRED) # RETURNING
