@@ -214,7 +214,7 @@ add_program(soak system.soak.soak_test soak TIMEOUT 10800)
 
 # --- packages ---
 
-add_program(package system.package.package_test packages TIMEOUT 3600 OPTIONS --build ${CMAKE_BINARY_DIR})
+add_program(package system.package.package_test packages TIMEOUT 3600)
 add_program(manifests system.cluster.manifests_test packages TIMEOUT 900)
 add_program(clone system.package.clone_test packages TIMEOUT 1800)
 add_program(debian_13 system.package.debian_13_test packages TIMEOUT 3600)

@@ -11,7 +11,7 @@ from tests.harness.program import ROOT, main
 from tests.system.package import stand_in
 from tests.system.package.machine import debian, execute
 
-PRESETS = ("release", "dev", "fuzz", "editor", "amd64", "arm64")
+PRESETS = ("release", "dev", "fuzz", "editor", "deb", "amd64", "arm64")
 
 
 def packages_of_stages(run):

@@ -381,8 +381,8 @@ def test(run):
 def add_options(parser):
     add_names(parser)
     add_previous(parser)
-    parser.add_argument("--build", type=absolute, default=ROOT / "build/release", metavar="FOLDER",
-                        help="CMake's build folder, from which the package is made (default: build/release)")
+    parser.add_argument("--build", type=absolute, default=ROOT / "build/deb", metavar="FOLDER",
+                        help="CMake's build folder, from which the package is made (default: build/deb)")
 
 
 if __name__ == "__main__":
