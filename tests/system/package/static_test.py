@@ -155,7 +155,7 @@ def released_package(run):
 
 def test_packages_replace_each_other(run):
     released, static = released_package(run), files(run, "*.deb")[1]
-    current = make_deb(ROOT / "build/release", VERSIONS[1], run.new_folder("current"))
+    current = make_deb(ROOT / "build/deb", VERSIONS[1], run.new_folder("current"))
     for packages in ((current, static, current), (static, released)):
         with debian(run, "bookworm") as machine:
             machine.install(released)
