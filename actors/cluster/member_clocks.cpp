@@ -7,6 +7,14 @@
 
 namespace nacre {
 
+wall_time clock_of_peer(wall_time reported, milliseconds age, wall_time own) {
+  // If rounding has put this node's common time ahead, reports seem older, and so the peers' clocks
+  // seem ahead too. The common time would follow them, and the errors would add up.
+  constexpr milliseconds rounding{2};
+  auto lead = reported + age - own;
+  return lead > milliseconds(0) && lead <= std::min(age, rounding) ? own : reported + age;
+}
+
 void follow_most(hybrid_clock& common, std::vector<wall_time> clocks, steady_time now) {
   std::ranges::sort(clocks);
   if (!holds(distro_rule::follow_most_clocks))

@@ -9,6 +9,9 @@
 /// Compares the wall clocks of the members. Any thread.
 namespace nacre {
 
+/// The wall clock of a peer, from a report whose `age` was measured with the common time.
+wall_time clock_of_peer(wall_time reported, milliseconds age, wall_time own);
+
 /// Makes the common time follow what most of these wall clocks show. Of two, it follows the earlier
 /// one, because it can never go back.
 void follow_most(hybrid_clock& common, std::vector<wall_time> clocks, steady_time now);

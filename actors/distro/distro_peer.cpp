@@ -2,6 +2,7 @@
 
 #include "actors/cluster/client_loads.hpp"
 #include "actors/cluster/cluster_report.hpp"
+#include "actors/cluster/member_clocks.hpp"
 #include "actors/cluster/replication.hpp"
 #include "actors/distro/beat_relay.hpp"
 #include "actors/distro/distro_load.hpp"
@@ -507,6 +508,7 @@ void distro_peer_state::on_peer(node_report& msg) {
 }
 
 void distro_peer_state::on_peer(node_condition& msg) {
+  auto wall = context->clock.wall();
   auto now = context->clock.steady();
   context->clock.common.observe(msg.clock, now);
   // A report also seems old if this node's own wrong clock has moved the common time forward. The
@@ -514,7 +516,8 @@ void distro_peer_state::on_peer(node_condition& msg) {
   auto age = context->clock.common.age_of(msg.clock, now);
   std::optional<milliseconds> wall_offset;
   if (age <= clock_tolerance)
-    wall_offset = milliseconds(msg.wall_ms - to_ms(now - age));
+    wall_offset = clock_of_peer(wall_time(milliseconds(msg.wall_ms)), age, wall).time_since_epoch()
+                  - now.time_since_epoch();
   notify_membership(condition_reported{peer->address, wall_offset, std::move(msg.failing_writers)});
 }
 

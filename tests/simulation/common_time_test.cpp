@@ -32,16 +32,18 @@ struct machine {
 };
 
 /// Plays what `distro_peer` and `membership` do with each heartbeat.
-void send_heartbeat(std::array<machine, 3>& all, std::size_t from, std::int64_t us) {
-  constexpr std::int64_t flight_us = 30;
+void send_heartbeat(std::array<machine, 3>& all, std::size_t from, std::int64_t us,
+                    std::int64_t flight_us = 30) {
   auto told = all[from].common.told(all[from].steady(us));
   for (std::size_t i = 0; i < all.size(); ++i) {
     auto& x = all[i];
     auto now = x.steady(us + flight_us);
     if (i != from)
       x.common.observe(told, now);
-    x.offsets[from] =
-      all[from].wall(us).time_since_epoch() - (now - x.common.age_of(told, now)).time_since_epoch();
+    auto own = x.wall(us + flight_us);
+    auto seen =
+      i == from ? own : clock_of_peer(all[from].wall(us), x.common.age_of(told, now), own);
+    x.offsets[from] = seen.time_since_epoch() - now.time_since_epoch();
     std::vector<wall_time> clocks;
     for (auto offset : x.offsets)
       clocks.emplace_back(now.time_since_epoch() + offset);
@@ -69,6 +71,26 @@ TEST_CASE("the common time stays with the correct clocks for a year") {
     largest = std::max(largest, abs(time - all[1].wall(us)));
   }
   CHECK(to_ms(largest) < 1'000);
+}
+
+TEST_CASE(
+  "with correct clocks, a removal yields to the registration that follows at another node") {
+  std::array<machine, 3> all{machine{0}, machine{333}, machine{666}};
+  std::mt19937_64 random(1);
+  int lost = 0;
+  for (std::int64_t second = 1; second <= 36'000; ++second) {
+    auto us = second * 1'000'000;
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      us += 20'000 + static_cast<std::int64_t>(random() % 250'000);
+      send_heartbeat(all, i, us, 100 + static_cast<std::int64_t>(random() % 8'000));
+    }
+    us += 100'000;
+    auto& first = all[static_cast<std::size_t>(second) % all.size()];
+    auto& next = all[(static_cast<std::size_t>(second) + 1 + random() % 2) % all.size()];
+    auto removal = first.common.yielding(first.steady(us), 0);
+    lost += removal > next.common.next(next.steady(us + 1'000)) ? 1 : 0;
+  }
+  CHECK(lost == 0);
 }
 
 TEST_SUITE_END();
