@@ -194,6 +194,8 @@ def delay_flushes(site, node, delay_ms):
 def check_slow_disk(site, at_leader):
     require("strace")
     nodes = site.cluster()
+    for x in nodes:
+        x.environment["LSAN_OPTIONS"] = "detect_leaks=0"  # the leak check can't run under strace
     start(*nodes)
     leader = await_leader(*nodes)
     node = next(x for x in nodes if (x is leader) == at_leader)
