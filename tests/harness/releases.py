@@ -21,7 +21,10 @@ def built(downloads, commit, command, product):
         clone = folder / "clone"
         subprocess.run(["git", "clone", "-q", "--no-checkout", ROOT, clone], check=True)
         subprocess.run(["git", "checkout", "-q", commit], cwd=clone, check=True)
-        status = subprocess.run(command, shell=True, cwd=clone, stdin=subprocess.DEVNULL, check=False).returncode
+        # The result must also run on a plain Debian, which lacks the libraries of a newer compiler.
+        environment = {name: x for name, x in os.environ.items() if name != "CXX"}
+        status = subprocess.run(command, shell=True, cwd=clone, env=environment, stdin=subprocess.DEVNULL,
+                                check=False).returncode
         check(status == 0, f"{command} ended with status {status} at {commit}")
         shutil.move(next(clone.glob(product)), folder / name)
         shutil.rmtree(clone)
