@@ -265,7 +265,7 @@ TEST_CASE("an ended service keeps only its subscribers and overrides") {
 }
 
 TEST_CASE("a deletion unlists a service, unless it has been created again") {
-  for (auto settings : {service_metadata_ptr(), metadata_with({{"zone", "new"}})}) {
+  for (const auto& settings : {service_metadata_ptr(), metadata_with({{"zone", "new"}})}) {
     service_table table(service, wall_at(0));
     table.set_stored(nullptr, metadata_with({}), wall_at(1));
     table.publish(publish_of(make_lease(client(1))), wall_at(2));
