@@ -54,7 +54,10 @@ class Hoard:
 
     def add_poll(self):
         poll = long_poll(f"name-{len(self.sockets)}-{x}" for x in range(3000))
-        self.sockets.append(poll.begin(self.node.port, self.node.token, self.source))
+        before = waiting_polls(self.node)
+        self.sockets.append(sock := poll.begin(self.node.port, self.node.token, self.source))
+        # A slow node would only queue the polls, which takes far less memory.
+        wait_for(lambda: has_answer(sock) or waiting_polls(self.node) > before, "the poll waits or is refused")
 
     def add_message(self):
         self.sdks.append(Sdk(self.node, source=self.source))
