@@ -25,6 +25,8 @@ SHORTEST_PAUSE_S = 2
 BUSY_S = 0.3
 # The node's threads race when it resumes, so each kind of request gets several chances.
 CONNECTIONS = 4
+# The actors of services race when a node catches up, so each kind of change gets several chances.
+SERVICES = 4
 SERVICE = "/nacos/v2/ns/service"
 
 
@@ -179,7 +181,7 @@ def test_follower_applies_missed_changes_of_a_service_in_their_order(site):
     start(*nodes)
     leader = await_leader(*nodes)
     follower = next(x for x in nodes if x is not leader)
-    deleted, renewed = ([f"{kind}-{i}" for i in range(CONNECTIONS)] for kind in ("deleted", "renewed"))
+    deleted, renewed = ([f"{kind}-{i}" for i in range(SERVICES)] for kind in ("deleted", "renewed"))
     persistent = {"ip": "127.0.0.7", "port": 1, "ephemeral": "false"}
     with paused(follower):
         for name in deleted + renewed:
