@@ -11,7 +11,7 @@ import sys
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Unavailable, check, check_equal, wait_for
 from tests.harness.linux import has_own_network
-from tests.harness.nodes import INSTANCE, start_all
+from tests.harness.nodes import AUTH_OFF, INSTANCE, start_all
 from tests.harness.peers.mariadb import MariaDb
 from tests.harness.processes import memory_kib
 from tests.harness.program import ROOT, absolute, main, require
@@ -103,7 +103,7 @@ def test_a_node_stops_while_dns_is_silent(systems):
     members = [node.address, *(f"silent{n}.{uses.DOMAIN}:8848" for n in range(8))]
     node.options[node.options.index("--members") + 1] = ",".join(members)
     node.environment["RES_OPTIONS"] = "timeout:3 attempts:1"
-    node.launch()
+    node.launch(settings=[AUTH_OFF])
     wait_for(lambda: len(queries) >= 8, "four lookups, each for IPv4 and IPv6")
     node.stop()
     check(len(queries) < 8 + 2 * len(members), f"the node has sent {len(queries)} queries")

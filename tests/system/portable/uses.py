@@ -8,7 +8,7 @@ import subprocess
 import zipfile
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
-from tests.harness.nodes import CONFIGS, INSTANCE, Node, cluster, start_all
+from tests.harness.nodes import AUTH_OFF, CONFIGS, INSTANCE, Node, cluster, start_all
 from tests.system.process import probed
 
 DOMAIN = "test"
@@ -76,7 +76,7 @@ def use_one_node(place):
     delete_and_import(node, archive)
     delete_and_import(node, with_bzip2(archive))
     node.kill()
-    node.start(same_data=True)
+    node.start(same_data=True, settings=[AUTH_OFF])  # without a value, it refuses callers that use a domain name
     check_things(node)
     check("nacos_monitor" in node.request("GET", "/nacos/actuator/prometheus")[1], "metrics")
     status, text = place.command("status", "--server", f"node.{DOMAIN}:{node.port}")
@@ -96,7 +96,7 @@ def use_a_cluster(place):
         node.runner = place.runner
         node.options[node.options.index("--members") + 1] = names
         node.options[node.options.index("--server-ip") + 1] = f"node{number}.{DOMAIN}"
-    start_all(nodes)
+    start_all(nodes, settings=[AUTH_OFF])
     store_things(nodes[0])
     check_things(nodes[2])
     for node in nodes:
