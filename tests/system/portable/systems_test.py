@@ -7,6 +7,7 @@ import re
 import shutil
 import subprocess
 import sys
+import tarfile
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Unavailable, check, check_equal, wait_for
@@ -70,8 +71,8 @@ def installed_copy(program, folder):
     """Written in small pieces, as tar does. After another test has read the original from disk, Linux
     may cache it in blocks of megabytes, and counts a whole block as resident if any of it is used."""
     copy = folder / "nacre"
-    with open(program, "rb") as source, open(copy, "wb") as target:
-        shutil.copyfileobj(source, target)
+    with open(program, "rb") as source, open(copy, "wb", buffering=0) as target:
+        shutil.copyfileobj(source, target, tarfile.RECORDSIZE)
     copy.chmod(0o755)
     return copy
 
