@@ -75,7 +75,7 @@ set(embedded ${CMAKE_CURRENT_BINARY_DIR}/console_files.cpp)
 add_custom_command(
   OUTPUT ${embedded}
   COMMAND ${CMAKE_COMMAND} -D FILES=${files} -D OUTPUT=${embedded} -P ${CMAKE_CURRENT_SOURCE_DIR}/embed.cmake
-  DEPENDS ${inputs} embed.cmake
+  DEPENDS ${inputs} embed.cmake ${CMAKE_SOURCE_DIR}/cmake/embed_compressed.cmake
   COMMENT "Embedding the web console"
   VERBATIM)
 add_library(nacre_console STATIC ${embedded})
