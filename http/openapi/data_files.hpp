@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <string_view>
 #include <vector>
 
@@ -7,7 +8,9 @@ namespace nacre::openapi {
 
 struct data_file {
   std::string_view name;
-  std::string_view text;
+  /// Its text, compressed with gzip.
+  std::string_view packed;
+  std::size_t text_bytes;
 };
 
 /// The files of `data/`. Defined by `embed.cmake`.

@@ -4,6 +4,7 @@
 #include <stdexcept>
 
 #include "http/openapi/data_files.hpp"
+#include "net/gzip.hpp"
 
 namespace nacre::openapi {
 
@@ -45,7 +46,7 @@ descriptions::descriptions() {
   try {
     for (auto& x : data_files()) {
       reading = x.name;
-      files_.set(x.name, tree::parse(x.text));
+      files_.set(x.name, tree::parse(gzip_unpacked(x.packed, x.text_bytes).value()));
       add_definitions(schemas_, files_[x.name]["schemas"]);
       if (x.name.starts_with("shared"))
         add_definitions(shared_parameters_, files_[x.name]["parameters"]);
