@@ -22,6 +22,14 @@ void set_levels(std::string_view levels) {
   }
 }
 
+/// Its queue is shorter than that of a log file, to keep an idle node small. A queue takes all of
+/// its memory at the start, and nearly every node has this one.
+spdlog::sink_ptr queued_output(std::string_view format) {
+  auto policy = disk_policy::for_logs;
+  policy.waiting_max = 3'072;
+  return std::make_shared<background_file>(standard_output(log_formatter(format)), policy);
+}
+
 } // namespace
 
 node_log::node_log(const log_options& opts) {
@@ -30,7 +38,7 @@ node_log::node_log(const log_options& opts) {
   sinks_before_ = log_output()->sinks();
   auto sinks = sinks_before_;
   if (standard_output_has_reader())
-    sinks = {std::make_shared<background_file>(standard_output(log_formatter(opts.format)))};
+    sinks = {queued_output(opts.format)};
   if (!opts.file.empty())
     sinks.push_back(std::make_shared<background_file>(std::make_unique<rotating_file>(
       opts.file, rotation{opts.file_bytes_max, opts.files_max}, log_formatter(opts.format), true)));
