@@ -9,7 +9,7 @@ from tests.harness.checks import Unavailable, check
 from tests.harness.downloads import installed
 from tests.harness.program import ROOT, absolute
 
-PREVIOUS = "7b2164e7"  # 0.2.0. A clone may lack the tag
+PREVIOUS = "943164f7"  # 0.3.0. A clone may lack the tag
 
 
 def built(downloads, commit, command, product):
@@ -45,5 +45,5 @@ def add_previous(parser):
 def install_previous(options):
     """Gives `--from` its default. Needs the machine's network."""
     if not options.previous:
-        command = "WEB_CONSOLE=OFF scripts/build node"
-        options.previous = built(options.downloads, PREVIOUS, command, "build/release/nacre")
+        command = "WEB_CONSOLE=OFF scripts/build deb"
+        options.previous = built(options.downloads, PREVIOUS, command, "build/deb/nacre")
