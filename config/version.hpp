@@ -5,7 +5,7 @@
 
 /// The version that the next release will have. `-dev` marks everything before it. CMake and
 /// scripts/package read this line too.
-#define NACRE_VERSION "0.3.0"
+#define NACRE_VERSION "0.4.0-dev"
 
 namespace nacre {
 

@@ -98,7 +98,7 @@ spec:
               app.kubernetes.io/instance: nacre
       containers:
         - name: nacre
-          image: nacre:0.3.0 # docs/start/container.md describes how to build it
+          image: nacre:0.4.0-dev # docs/start/container.md describes how to build it
           imagePullPolicy: IfNotPresent
           env:
             - name: MODE
