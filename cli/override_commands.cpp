@@ -97,39 +97,12 @@ bool stops_calls(const fields& parameters) {
   });
 }
 
-/// A node of 0.2.0 would replace or clear the offline entry of another caller.
-/// @returns whether it is such a node, and has an offline entry of this caller
-bool refuse_to_take_over(call& c, const json_value& preview) {
-  bool has_own = false;
-  for (auto& service : preview["services"].elements()) {
-    if (integer(service["setAt"]) == 0)
-      continue;
-    json_answer list(c.node().get(overrides_path, {{"namespaceId", cell(service["namespaceId"])},
-                                                   {"service", cell(service["service"])},
-                                                   {"limit", "10000"}}));
-    for (auto& x : list.root()["overrides"].elements()) {
-      if (x["parts"] || x["enabled"].boolean() != false
-          || std::ranges::count(service["instances"].elements(), cell(x["instance"]), cell) == 0)
-        continue;
-      if (x["reason"].string() != c["--reason"])
-        throw failure("this has to wait until all nodes are upgraded: "
-                      + printable(cell(x["instance"])) + " is offline for another reason");
-      has_own = true;
-    }
-  }
-  return has_own;
-}
-
 /// Looks at the effect first, and asks if no instance or no end would be left.
 /// @param json set to the node's latest answer, also if this fails later
 void apply_change(call& c, const std::string& method, const fields& parameters, std::string& json) {
-  bool sets_terms = method == "PUT" && !c.has("--release")
-                    && std::ranges::count(parameters, fields::value_type("enabled", "true")) == 0;
-  if (!c.has("--yes") || c.has("--wait") || sets_terms)
+  if (!c.has("--yes") || c.has("--wait"))
     json = preview_of(c, method, parameters);
   json_answer expected(json);
-  if (sets_terms)
-    refuse_to_take_over(c, expected.root());
   if (!c.has("--yes")) {
     confirm_emptied_services(expected.root());
     if (auto end = removed_end(expected.root()); end != 0)
@@ -214,15 +187,9 @@ void set_weight(call& c) {
 void clear_overrides(call& c) {
   auto parameters = c.has("SERVICE") ? c.admin_service() : everywhere_in(c);
   parameters.emplace_back("instance", c["--clear"]);
-  if (!c.has("--reason"))
-    return change(c, "DELETE", parameters);
-  parameters.insert(parameters.end(), {{"part", "offline"}, {"reason", c["--reason"]}});
-  if (!refuse_to_take_over(c, json_answer(preview_of(c, "DELETE", parameters)).root()))
-    return change(c, "DELETE", parameters);
-  // A node of 0.2.0 would delete the weight too.
-  std::erase_if(parameters, [](auto& x) { return x.first == "part" || x.first == "reason"; });
-  parameters.emplace_back("enabled", "true");
-  change(c, "PUT", parameters);
+  if (c.has("--reason"))
+    parameters.insert(parameters.end(), {{"part", "offline"}, {"reason", c["--reason"]}});
+  change(c, "DELETE", parameters);
 }
 
 void list_overrides(call& c) {
@@ -238,15 +205,10 @@ void list_overrides(call& c) {
   for (auto& x : answer.root()["overrides"].elements()) {
     if (c.has("--namespace") && cell(x["namespaceId"]) != c.namespace_id())
       continue;
-    auto add = [&](const json_value& part, std::string state) {
-      rows.add({cell(x["instance"]), service_name(x), std::move(state),
+    for (auto& part : x["parts"].elements())
+      rows.add({cell(x["instance"]), service_name(x), cell(part["part"]),
                 part["weight"] ? cell(part["weight"]) : "-", time_text(integer(part["until"])),
                 cell(part["setBy"]), cell(part["reason"])});
-    };
-    if (!x["parts"]) // a node of 0.2.0
-      add(x, x["enabled"].boolean().value_or(true) ? "online" : "offline");
-    for (auto& part : x["parts"].elements())
-      add(part, cell(part["part"]));
   }
   if (rows.size() == 0)
     c.require_namespace();
