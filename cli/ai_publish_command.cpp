@@ -91,13 +91,12 @@ std::string send_prompt(call& c, const named_resource& named, const ai::resource
   return version;
 }
 
-/// @returns the new version. Nothing for a draft, which is all that a node of 0.2.0 makes
+/// @returns the new version, unless it is a draft
 std::string send_files(call& c, const named_resource& named) {
   fields all{{"commitMsg", c["--message"]}, {"online", c.has("--draft") ? "false" : "true"}};
   json_answer answer(
     c.node().upload(named.path("/upload"), named.with(all), archive_of_resource(c, named.name)));
-  auto text = answer.root()["data"].text();
-  return text == named.name.name ? "" : text;
+  return answer.root()["data"].text();
 }
 
 void publish_ai_resource(call& c) {
@@ -111,7 +110,7 @@ void publish_ai_resource(call& c) {
     throw failure("there is already the draft " + known.draft()->version
                   + ". Submit it, or delete it with nacre ai remove --draft");
   auto version = is_prompt ? send_prompt(c, named, known) : send_files(c, named);
-  if (!version.empty() && !c.has("--draft"))
+  if (!c.has("--draft"))
     return named.report("published: " + c["RESOURCE"] + ' ' + version);
   auto now = named.read();
   named.report("draft: " + c["RESOURCE"] + (now.draft() ? ' ' + now.draft()->version : "")

@@ -67,9 +67,6 @@ void roll_back_ai_resource(call& c) {
   auto x = named.read();
   if (!x.latest())
     throw failure("no version is online");
-  if (json_answer(c.node().get("/nacre/admin/me")).root()["version"].text().starts_with("0.2."))
-    throw failure(c.node().name()
-                  + " runs 0.2.0, which would not move the labels. Ask an upgraded node");
   auto bad = x.latest()->version, good = c.has("VERSION") ? c["VERSION"] : version_before_latest(x);
   ask_about_resource(c, "Replace " + bad + " of " + printable(c["RESOURCE"]) + " by "
                           + printable(good));

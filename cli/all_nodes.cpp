@@ -32,8 +32,7 @@ std::vector<node_answer> answers_of_nodes(const json_value& response) {
 
 json_value joined_in(call& c, const json_value& response) {
   if (!response["joined"].is_object())
-    throw failure(c.node().name()
-                  + " gives no verdict, because it runs 0.2.0. Ask an upgraded node");
+    throw failure(c.node().name() + " gives no verdict. Ask another node");
   return response["joined"];
 }
 

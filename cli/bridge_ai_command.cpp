@@ -12,7 +12,6 @@ void copy_nacos_ai(call& c) {
   if (!c.has("--timeout"))
     c.node().raise_timeout(std::chrono::hours(1)); // each version is a change of its own
   bool is_trial = c.has("--dry-run"), includes_private = c.has("--include-private");
-  verdict_of(c, bridge_name(c)); // 0.2.0 gives none, and would copy everything
   login.emplace_back("dryRun", is_trial ? "true" : "false");
   login.emplace_back("includePrivate", includes_private ? "true" : "false");
   auto json = c.node().send("POST", std::string(bridges_path) + "/ai", login);

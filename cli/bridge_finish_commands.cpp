@@ -130,10 +130,6 @@ void finish_move(call& c) {
   for (auto& one : taken.root()["leftBehind"].elements())
     c.out << "stays behind: " << with_visible_characters(cell(one)) << '\n';
   c.out << notes_text(x, SIZE_MAX, "");
-  // 0.2.0 can't record the end while it has never reached a member.
-  if (!taken.root()["finished"].boolean().value_or(false))
-    c.out << "warning: removals of configurations in Nacos still follow. Update all nodes of nacre "
-             "and run this command again, or remove the bridge before you clear Nacos\n";
   c.out << "Nacos can be stopped. The way back stays open until nacre bridge remove "
         << bridge_name(c) << ".\n";
 }

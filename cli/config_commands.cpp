@@ -49,9 +49,7 @@ void pin_config(call& c, fields& parameters) {
   auto [group, name] = c.grouped("CONFIG");
   json_answer now(c.node().get("/nacre/admin/configs",
                                {{"namespaceId", c.namespace_id()}, {"key", group + "@@" + name}}));
-  std::string versions(now.root()["version"].string().value_or(""));
-  if (versions.empty()) // a node of 0.2.0
-    return;
+  std::string versions(now.root()["version"].string().value_or(no_version));
   for (auto& x : now.root()["grayVersions"].elements())
     versions += ',' + cell(x["version"]);
   parameters.emplace_back("ifVersion", std::move(versions));

@@ -106,8 +106,8 @@ std::string send_part(call& c, const import_part& x) {
   fields parameters = {{"overwrite", c.has("--overwrite") ? "true" : "false"}};
   if (x.digest.empty())
     parameters.emplace_back("preview", "true");
-  else // a node of 0.2.0 only knows `digest`
-    parameters.insert(parameters.end(), {{"ifVersion", x.digest}, {"digest", x.digest}});
+  else
+    parameters.emplace_back("ifVersion", x.digest);
   return c.node().send("POST", import_api_path, parameters, x.body);
 }
 

@@ -244,10 +244,7 @@ exit_status rollout_driver::start(const std::string& content, const fields& deta
   }
   require_good_start(before);
   auto parameters = details;
-  parameters.insert(parameters.end(),
-                    {{"content", content}, {"casMd5", before.formal_md5}}); // for 0.2.0
-  if (!before.formal_version.empty())
-    parameters.emplace_back("ifVersion", before.formal_version);
+  parameters.insert(parameters.end(), {{"content", content}, {"ifVersion", before.formal_version}});
   json_answer answer(send("POST", rollouts_path, std::move(parameters)));
   rollout_.id = static_cast<std::uint64_t>(integer(answer.root()["id"]));
   return drive();

@@ -46,7 +46,7 @@ listener_reading::listener_reading(const std::string& json) {
       continue;
     }
     formal_md5 = node.answer["md5"].string().value_or("");
-    formal_version = node.answer["version"].string().value_or(formal_version);
+    formal_version = node.answer["version"].string().value_or("");
     for (const auto& x : node.answer["listeners"].elements()) {
       auto gray = x["grayVersion"].string().value_or("");
       if (!gray.empty() && gray != rollout_name)

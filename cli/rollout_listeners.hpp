@@ -34,7 +34,7 @@ struct listener_reading {
   listener_group all;
   /// Empty if there is no formal version.
   std::string formal_md5;
-  /// For `ifVersion`. Empty from a node of 0.2.0.
+  /// The same version, for `ifVersion`.
   std::string formal_version;
   /// Names a node that has not answered, with the reason. Empty if all have.
   std::string missing_node;

@@ -122,9 +122,9 @@ void remove_user(call& c) {
     warn_of_nothing_to_remove(no_such_user(c));
   if (answer.root()["loginsEnded"].boolean() == true)
     c.out << "logins ended: " << name << '\n';
-  else if (is_outside_person(c["USER"])) // 0.2.0 can't end them
+  else if (is_outside_person(c["USER"]))
     std::cerr << "warning: the user's tokens stay valid. Ending them needs this kind of company "
-                 "login, and a release after 0.2.0 on all nodes"
+                 "login"
               << std::endl;
   if (auto others = others_with_role(c.node(), c["USER"]); existed && !others.empty())
     c.out << "the role " << name << " stays, because others have it: " << name_list(others) << '\n';
