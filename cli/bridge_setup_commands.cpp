@@ -67,8 +67,6 @@ void warn_about_unnamed_members(call& c) {
 }
 
 void add_bridge(call& c) {
-  const bridge_reports before(c,
-                              bridge_name(c)); // fails without a verdict, and nothing is half done
   auto json = c.node().send("POST", bridges_path, link_fields(c));
   auto has_met_nacos = [](const bridge_reports& x, auto) {
     return x.has_problem() || x.joined["configurationsAgeMs"].number();
