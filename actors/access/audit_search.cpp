@@ -121,6 +121,16 @@ bool has_text(const json_value& x, std::string_view text) {
          || std::ranges::any_of(x.members(), [&](auto& one) { return has_text(one.second, text); });
 }
 
+bool matches(const json_value& entry, const audit_search& wanted) {
+  auto text = [&](std::string_view key) { return entry[key].string().value_or(""); };
+  auto is = [](std::string_view value, const std::string& x) { return x.empty() || value == x; };
+  return is(text("user"), wanted.user) && is(text("result"), wanted.result)
+         && (is(text("address"), wanted.address) || text("forwardedFor") == wanted.address)
+         && text("action").find(wanted.action) != std::string_view::npos
+         && (wanted.texts.empty()
+             || std::ranges::any_of(wanted.texts, [&](auto& x) { return has_text(entry, x); }));
+}
+
 /// The start of a text that a line must contain for `has_text`. Other characters may be escaped in
 /// the line, and a colon may stand between two of its values.
 std::string_view literal_start(std::string_view text) {
@@ -179,16 +189,6 @@ private:
 };
 
 } // namespace
-
-bool matches(const json_value& entry, const audit_search& wanted) {
-  auto text = [&](std::string_view key) { return entry[key].string().value_or(""); };
-  auto is = [](std::string_view value, const std::string& x) { return x.empty() || value == x; };
-  return is(text("user"), wanted.user) && is(text("result"), wanted.result)
-         && (is(text("address"), wanted.address) || text("forwardedFor") == wanted.address)
-         && text("action").find(wanted.action) != std::string_view::npos
-         && (wanted.texts.empty()
-             || std::ranges::any_of(wanted.texts, [&](auto& x) { return has_text(entry, x); }));
-}
 
 std::string search_audit(const std::vector<std::filesystem::path>& files,
                          const audit_search& wanted,

@@ -7,8 +7,6 @@
 #include <string>
 #include <vector>
 
-#include "protocol/text/json_reader.hpp"
-
 namespace nacre {
 
 /// Which entries of the audit log to return. Empty texts match all.
@@ -25,8 +23,6 @@ struct audit_search {
   std::int64_t to_ms = std::numeric_limits<std::int64_t>::max();
   std::size_t limit = 100;
 };
-
-bool matches(const json_value& entry, const audit_search& wanted);
 
 /// Reads the files of `audit_log` from the end. Stops after 32 MiB, so this takes less than a
 /// second.

@@ -45,7 +45,8 @@ audit_search wanted_entries(const http_call& c) {
 
 /// One list, which only goes back as far as all nodes have searched.
 answer_joiner join_entries(const http_call& c) {
-  return [wanted = wanted_entries(c)](json_writer& out, const peer_answers& nodes) {
+  wanted_entries(c); // refuses invalid parameters before the nodes are asked
+  return [](json_writer& out, const peer_answers& nodes) {
     std::int64_t continue_to = -1;
     for (const auto& x : nodes.answered)
       if (x.json["continueTo"].number())
@@ -53,7 +54,7 @@ answer_joiner join_entries(const http_call& c) {
     std::vector<peer_answer> all;
     for (const auto& [node, json] : nodes.answered)
       for (auto& x : json["entries"].elements())
-        if (x["at"].integer() > continue_to && matches(x, wanted)) // 0.2.0 ignores `text`
+        if (x["at"].integer() > continue_to)
           all.push_back({node, x});
     std::ranges::stable_sort(all, std::greater(), [](auto& x) { return x.json["at"].integer(); });
     out.key("entries").begin_array();

@@ -110,10 +110,8 @@ void bridge_verdict::add_configs(const json_value& x) {
       {"configs-refused",
        counted(refused, "configuration") + " can't be copied to nacre: see nacre bridge diff",
        refused});
-  // A node of 0.2.0 only reports the first one.
-  for (auto& problem : x["problems"] ? x["problems"].elements() : std::vector{x["problem"]})
-    if (!problem.text().empty())
-      obstacles_.push_back({"configs-problem", problem.text(), 0, {}, problem.text()});
+  for (auto& problem : x["problems"].elements())
+    obstacles_.push_back({"configs-problem", problem.text(), 0, {}, problem.text()});
 }
 
 void bridge_verdict::conclude() {

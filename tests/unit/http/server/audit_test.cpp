@@ -202,7 +202,7 @@ TEST_CASE("/nacre/admin/audit finds entries, and adds none") {
   CHECK(find("action=/v1/ns/service&address=10.9.9.9&result=ok&from=1&to=99999999999999") == 2);
   CHECK(find("limit=1") == 1);
   CHECK(find("user=ann") == 0);
-  for (std::string query : {"from=yesterday", "limit=-1", "result=good"})
+  for (std::string query : {"from=yesterday", "limit=-1", "result=good", "node=all&limit=-1"})
     CHECK(x.node.get("/nacre/admin/audit?" + query).status == 400);
 }
 

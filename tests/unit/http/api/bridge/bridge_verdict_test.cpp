@@ -75,7 +75,6 @@ TEST_CASE("each obstacle of a bridge has its code, and prevents the stop of Naco
     {configs(R"("conflicts":[{},{}])"), "- - conflicts:2"},
     {configs(R"("refused":[{}])"), "- - configs-refused:1"},
     {configs(R"("problem":"a","problems":["a","b"])"), "- - configs-problem:0 configs-problem:0"},
-    {configs(R"("problem":"of a node of 0.2.0")"), "- - configs-problem:0"},
     {{.clients = R"("clients":[{},{}])"}, "move - clients:2"},
     {{.clients = R"("missing":[{"server":"s"}],"reachable":false)"}, "move - clients-unknown:0"},
     {{.bridge = R"("open":{"severity":"error","what":"a"})"}, "move - open:0"},
