@@ -158,7 +158,7 @@ test(
     await showBridge(page, [], { asked: { json: stopped } });
     await isNotGreen(page, "run nacre bridge remove");
     await showBridge(page, [], { hasJoined: false });
-    await isNotGreen(page, "Upgrade this node");
+    await isNotGreen(page, "This node gives no result");
   },
   { expects: /status 503/ },
 );

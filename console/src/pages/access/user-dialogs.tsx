@@ -188,7 +188,7 @@ export function RemoveUser({ user, access }: { user: User; access: Access }) {
         else
           say(
             sentence(
-              "Deleted {0}. Ending their logins needs this kind of company login, and a release after 0.2.0 on all nodes.",
+              "Deleted {0}. Ending their logins needs this kind of company login.",
               user.name,
             ),
           );

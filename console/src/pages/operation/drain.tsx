@@ -10,9 +10,7 @@ import { GoAhead, Obstacles, type Obstacle } from "./obstacles";
 
 interface Progress {
   canStop: boolean;
-  /** A node of 0.2.0 only has the texts. */
-  obstacles?: Obstacle[];
-  waitsFor: string[];
+  obstacles: Obstacle[];
 }
 
 const putBack = (node: string) => change("DELETE", "nacre/admin/drain", { node });
@@ -32,12 +30,11 @@ const obstacleWords = () => ({
 /** Whether a drained node can be stopped, and what it waits for. */
 export function DrainState({ node }: { node: string }) {
   const x = useLive<Progress>("nacre/admin/drain", { node }).answer;
-  const all = x?.obstacles ?? x?.waitsFor.map(text => ({ code: "", text })) ?? [];
   return (
     <div class="drain">
       {x?.canStop && <GoAhead>{t("drained, safe to stop")}</GoAhead>}
       {!x?.canStop && <State kind="warns">{t("draining, don't stop it yet")}</State>}
-      <Obstacles of={all} words={obstacleWords()} />
+      <Obstacles of={x?.obstacles ?? []} words={obstacleWords()} />
     </div>
   );
 }

@@ -13,7 +13,7 @@ export interface Obstacle {
   detail?: string;
 }
 
-/** An answer to `node=all`. A node of 0.2.0 doesn't join the answers. */
+/** An answer to `node=all`. Without `joined`, there is no verdict. */
 export type Joined<Sum, Own = unknown> = AllNodes<Own> & {
   joined?: Sum & { missingNodes: { node: string }[] };
 };
@@ -32,7 +32,7 @@ export const Obstacles = ({ of, words }: { of: Obstacle[]; words: Record<string,
 /** Says why a list may be incomplete. */
 export function Gaps({ of }: { of: Joined<unknown> | undefined }) {
   const missing = of?.joined?.missingNodes.map(x => x.node).join(", ");
-  if (of && !of.joined) return <p class="warns">{t("Upgrade this node to see this result.")}</p>;
+  if (of && !of.joined) return <p class="warns">{t("This node gives no result.")}</p>;
   return missing ? <p class="warns">{sentence("No response from {0}.", missing)}</p> : null;
 }
 

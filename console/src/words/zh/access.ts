@@ -88,8 +88,8 @@ export const access: Readonly<Record<string, string>> = {
   "Delete user {0}?": "删除用户 {0}？",
   "Deleted {0}": "{0} 已删除",
   "Deleted {0}. Their logins have ended.": "{0} 已删除，其登录已失效。",
-  "Deleted {0}. Ending their logins needs this kind of company login, and a release after 0.2.0 on all nodes.":
-    "已删除 {0}。要结束其登录，需要启用这种企业登录方式，且所有节点都运行 0.2.0 之后的版本。",
+  "Deleted {0}. Ending their logins needs this kind of company login.":
+    "已删除 {0}。要结束其登录，需要启用这种企业登录方式。",
   "{0} will be logged out, and lose the permissions of this entry.":
     "{0} 将被退出登录，并失去此条目的权限。",
   "The members of this group will lose the permissions of this entry.":

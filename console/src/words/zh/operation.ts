@@ -86,7 +86,7 @@ export const operation: Readonly<Record<string, string>> = {
   "{0} did not respond": "{0}没有响应",
   "Instances differ on {0}": "{0} 的实例不同",
   "No node has instances of this service.": "所有节点都没有该服务的实例。",
-  "Upgrade this node to see this result.": "升级此节点后才能查看该结果。",
+  "This node gives no result.": "此节点未给出结果。",
   "drained, safe to stop": "已摘除，可以停止",
   "draining, don't stop it yet": "正在摘除，请勿停止",
   "Load balancers must notice the drain.": "等待负载均衡器发现该节点已摘除。",
