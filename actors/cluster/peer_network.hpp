@@ -10,8 +10,8 @@
 namespace nacre {
 
 /// Both sides of a link report this, so it must make sense on either.
-inline constexpr const char* below_baseline = "a node from before 0.2.0 can't work with one after "
-                                              "it. Upgrade all nodes to 0.2.0 first, or stop "
+inline constexpr const char* below_baseline = "a node from before 0.3.0 can't work with one after "
+                                              "it. Upgrade all nodes to 0.3.0 first, or stop "
                                               "them all for the upgrade";
 
 /// How a peer introduces itself while a link opens.

@@ -23,8 +23,8 @@ struct propose {
   ticket_ptr answer;
   /// All nodes find out that the change is needed, but only the leader proposes it.
   bool by_leader_only = false;
-  /// Applies `replicated::newest_rules` if all members know them. Only for changes whose result
-  /// depends on that, so that 0.2.0 can read the log for as long as possible.
+  /// Applies `replicated::newest_rules`. Never set it by default: these rules also end logins, and
+  /// say that a prompt or skill has passed its review.
   bool wants_new_rules = false;
   /// The versions that the caller has seen, see `version_set::allows`. Empty for no condition.
   std::string if_version{};

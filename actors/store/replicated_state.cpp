@@ -44,13 +44,10 @@ constexpr std::uint8_t accounts = 8;
 constexpr std::uint8_t sites = 9;
 constexpr std::uint8_t moves = 10;
 constexpr std::uint8_t imports = 11;
-/// Has no new section.
-constexpr std::uint8_t rollouts = 12;
+// Version 12 has no new section.
 constexpr std::uint8_t ended_logins = 13;
 constexpr std::uint8_t override_parts = 14;
 constexpr std::uint8_t newest = override_parts;
-/// Written until the log has had an entry that 0.2.0 can't read.
-constexpr std::uint8_t baseline = rollouts;
 } // namespace snapshot_format
 
 std::string text_of(const switch_domain& x) {
@@ -518,7 +515,7 @@ replicated_state::applied replicated_state::apply(const replicated::request& x,
     if (auto known = of.done.find(x.number); known != of.done.end())
       return {known->second, std::nullopt};
   }
-  used_level_ = std::max(used_level_, x.level());
+  used_level_ = std::max(used_level_, replicated::needs_of(x.what).level);
   applier one(*this, x, index, out);
   if (must_wait_for_import(x.what)) {
     out.done = {ec::unavailable, "the first import is running, try again"};
@@ -584,17 +581,13 @@ std::vector<replicated::change> replicated_state::everything() const {
 std::string replicated_state::save() const {
   wire::frame_writer out;
   auto count = [&](auto& all) { out(static_cast<std::uint32_t>(all.size())); };
-  auto format = used_level_ > baseline_level ? snapshot_format::newest : snapshot_format::baseline;
-  out(format, namespaces_, switch_settings_, *access_, access_->accounts);
-  if (format >= snapshot_format::ended_logins)
-    out(access_->tokens_from_s);
+  out(snapshot_format::newest, namespaces_, switch_settings_);
+  out(*access_, access_->accounts, access_->tokens_from_s);
   out(configs_.last_number, configs_.capacities, configs_.uploads);
   count(configs_.entries);
   for (auto& [key, entry] : configs_.entries)
     out(*entry);
-  out(*bridges_, bridges_->progress);
-  if (format >= snapshot_format::ended_logins)
-    out(bridges_->removed_s);
+  out(*bridges_, bridges_->progress, bridges_->removed_s);
   out(reviews_->policies, reviews_->last_id);
   count(reviews_->drafts);
   for (auto& [id, draft] : reviews_->drafts)
@@ -608,11 +601,8 @@ std::string replicated_state::save() const {
     static const override_table none;
     auto& overrides = x.overrides ? *x.overrides : none;
     count(overrides);
-    for (auto& [id, content] : overrides) {
-      out(id, *content, content->reason, content->until_ms);
-      if (format >= snapshot_format::override_parts)
-        out(content->parts);
-    }
+    for (auto& [id, content] : overrides)
+      out(id, *content, content->reason, content->until_ms, content->parts);
     count(x.instances);
     for (auto& [where, one] : x.instances)
       out(*one.what, one.unhealthy_since_ms);
@@ -631,7 +621,6 @@ replicated_state replicated_state::load(std::string_view bytes) {
   replicated_state x;
   wire::frame_reader in(bytes);
   auto written_as = in.take_version_up_to(snapshot_format::newest);
-  x.used_level_ = written_as > snapshot_format::baseline ? node_level : baseline_level;
   auto each = [&](auto f) {
     std::uint32_t count = 0;
     for (in(count); count > 0; --count)

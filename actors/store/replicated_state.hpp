@@ -61,7 +61,8 @@ public:
   const mirror_state& mirrors() const { return *mirrors_; }
   const first_import& import() const { return import_; }
   std::size_t instances() const { return instances_; }
-  /// A level that all members had when this state was written.
+  /// A level that all members had when this state was written. Snapshots don't store it, so one
+  /// above the baseline also needs a new format.
   wire_level used_level() const { return used_level_; }
   /// Whether a cluster loses nothing if it adopts the state of another one. So this must ignore
   /// anything that nodes write on their own in a new group.

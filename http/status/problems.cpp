@@ -55,7 +55,7 @@ constexpr auto remedy_for_removal = "add the removed node to the member lists ag
                                     "store remove has succeeded for it, stop it instead";
 constexpr auto remedy_for_settings = "use the same cluster secret and member list on all nodes";
 constexpr auto remedy_for_release =
-  "upgrade all nodes to 0.2.0 first, or stop them all for the upgrade";
+  "upgrade all nodes to 0.3.0 first, or stop them all for the upgrade";
 constexpr auto remedy_for_tls = "check the certificates of both nodes, and the authorities in "
                                 "nacos.remote.peer.rpc.tls.trustCollectionCertFile. Both need TLS";
 
@@ -244,7 +244,7 @@ private:
 
   void check_member(const cluster_context& cluster, const member& x) {
     if (x.refuses_us() && x.dial_end == link_end::too_old)
-      return error("member-not-connected", x.address, "its release is older than 0.2.0",
+      return error("member-not-connected", x.address, "its release is older than 0.3.0",
                    remedy_for_release);
     if (x.refuses_us())
       return error("member-refuses", x.address, "it refuses this node: " + x.link_failure,

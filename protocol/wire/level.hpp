@@ -16,7 +16,7 @@ enum class wire_level : std::uint32_t {
 };
 
 /// The level of the previous release. Links with a lower one are refused, so every member has it.
-inline constexpr wire_level baseline_level = wire_level::release_0_2;
+inline constexpr wire_level baseline_level = wire_level::release_0_3;
 
 /// The level of this release.
 inline constexpr wire_level node_level = wire_level::release_0_3;

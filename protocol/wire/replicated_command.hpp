@@ -339,7 +339,8 @@ inline needed_level needs_of(const command& x) {
 }
 
 /// The version of the rules by which nodes apply requests. Increase it with each change of a
-/// result, so that nodes with different releases still get the same state.
+/// result, so that nodes with different releases still get the same state. Use new rules only once
+/// all members understand them, and put what the sender wants into a field of the command.
 /// - 1: the original rules
 /// - 2: changing settings doesn't change the kind of a service with persistent instances, and
 ///   `pushVersion` replaces only the version of the same SDK
@@ -347,8 +348,8 @@ inline needed_level needs_of(const command& x) {
 ///   Nacos. Changes of configurations follow `configs::apply_with_details`. The release of a
 ///   prompt, skill or AgentSpec has passed its review at the sender
 inline constexpr std::uint8_t newest_rules = 3;
-/// The newest rules that 0.2.0 knows.
-inline constexpr std::uint8_t baseline_rules = 2;
+/// For requests that don't ask for the newest rules, see `propose::wants_new_rules`.
+inline constexpr std::uint8_t default_rules = 2;
 
 /// A command with its origin. If it is sent more than once, it is applied only once.
 struct request {
@@ -364,15 +365,12 @@ struct request {
   std::int64_t at_ms = 0;
   command what;
   /// The version of the rules by which all nodes apply it. Encoded as the version of the format.
-  std::uint8_t rules = baseline_rules;
+  std::uint8_t rules = default_rules;
   /// See `version_set::allows`. Empty for no condition. Otherwise, it needs the newest rules, and
   /// is encoded after the other fields.
   std::string if_version{};
 
   auto fields() { return std::tie(session, number, answered_below, by, at_ms, what); }
-
-  /// The release that can read it.
-  wire_level level() const { return rules > baseline_rules ? node_level : needs_of(what).level; }
 };
 
 } // namespace nacre::replicated

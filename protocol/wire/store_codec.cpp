@@ -34,7 +34,7 @@ replicated::request decode_request(std::string_view bytes) {
   replicated::request x;
   x.rules = in.take_version_up_to(replicated::newest_rules);
   in(x);
-  if (x.rules > replicated::baseline_rules && !in.is_at_end())
+  if (x.rules > replicated::default_rules && !in.is_at_end())
     in(x.if_version);
   in.require_end();
   return x;

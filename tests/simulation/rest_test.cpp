@@ -25,26 +25,6 @@ std::map<std::string, std::uint64_t> alarms_of(const node_context& node) {
 
 } // namespace
 
-TEST_CASE("an idle leader sends frequent heartbeats only beside a member of 0.2.0") {
-  for (bool has_older_member : {false, true}) {
-    simulated_cluster cluster(1);
-    if (has_older_member)
-      cluster.net->old_nodes[cluster.nodes[2].address] = baseline_level;
-    cluster.start_all();
-    auto leads = [&](std::size_t i) {
-      return cluster.nodes[i].context->store.view.get()->leads_here;
-    };
-    if (leads(2)) {
-      caf::anon_send(cluster.nodes[2].context->store.raft.get(), transfer_leadership{});
-      cluster.run(2s);
-    }
-    auto& leader = *cluster.nodes[leads(0) ? 0 : 1].context;
-    auto before = alarms_of(leader)["store"];
-    cluster.run(10s);
-    CHECK((alarms_of(leader)["store"] - before >= 100) == has_older_member);
-  }
-}
-
 TEST_CASE("actors of an idle cluster sleep, also after a write and a heartbeat") {
   constexpr std::uint64_t seconds = 20;
   const std::map<std::string, std::uint64_t> allowed{{"store", 4 * seconds},

@@ -34,7 +34,7 @@ struct asked_state {
 
   replicated_state state;
   std::uint64_t number = 0;
-  std::uint8_t rules = baseline_rules;
+  std::uint8_t rules = default_rules;
 };
 
 override_change overlay(std::string id, override_change::kind how, metadata_map metadata,
@@ -308,18 +308,23 @@ TEST_CASE("commands that release 0.1.0 also applies have the same effect there")
   CHECK(decode_request(bytes).rules == 1);
 }
 
-TEST_CASE("a snapshot keeps the format of 0.2.0 until an entry has needed the new rules") {
-  const command removal = change_access{access::remove_user{"ldap:ann"}};
+TEST_CASE("a snapshot keeps ended logins and the parts of overrides") {
   asked_state s;
-  CHECK(s.ask(removal).done.ok());
-  CHECK(s.state.save().front() == 12);
+  CHECK(
+    s.ask(change_parts{orders, {{"a:1:D", {.reason = "disk"}}, {"a:1:D", {.reason = "deploy"}}}})
+      .done.ok());
   s.rules = newest_rules;
-  CHECK(s.ask(removal).done.ok());
-  auto saved = s.state.save();
-  CHECK(saved.front() == 14);
-  auto loaded = replicated_state::load(saved);
-  CHECK((loaded.used_level() == wire_level::release_0_3));
-  CHECK(loaded.save() == saved);
+  CHECK(s.ask(change_access{access::remove_user{"ldap:ann"}}).done.ok());
+  auto loaded = replicated_state::load(s.state.save());
+  CHECK(loaded.access().tokens_from_s.contains("ldap:ann"));
+  auto overrides = std::get<overrides_changed>(loaded.everything().front()).overrides;
+  CHECK(parts_of(override_in(overrides, "a:1:D")).size() == 2);
+}
+
+TEST_CASE("the wire level, the rules and the snapshot format are those of 0.3.0") {
+  CHECK(static_cast<int>(node_level) == 18);
+  CHECK(int{newest_rules} == 3);
+  CHECK(replicated_state().save().front() == 14);
 }
 
 TEST_CASE("an unchanged formal content ends the rollout only with rules 3") {
