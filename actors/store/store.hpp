@@ -109,8 +109,6 @@ private:
   milliseconds outlasting_election(milliseconds usual) const;
 
   // --- store_requests.cpp: requests that wait for the group ---
-  /// @returns false if `msg` is dealt with
-  bool prepare_for_previous_release(propose& msg);
   void send_writes();
   void resend_writes();
   void send_to_leader(std::vector<std::string> requests);

@@ -50,17 +50,12 @@ void store_state::on(propose& msg) {
       {ec::unavailable, "this node was paused, so the request may be outdated; try again"});
   if (writes.is_full())
     return complete(msg.answer, {ec::unavailable, "too many writes are waiting for the cluster"});
-  bool needs_new_rules =
-    !msg.if_version.empty() || std::holds_alternative<replicated::change_role>(msg.what);
-  bool has_new_rules =
-    (needs_new_rules || msg.wants_new_rules) && members_understand(node_level, context->cluster);
-  if (needs_new_rules && !has_new_rules && !prepare_for_previous_release(msg))
-    return;
   auto x = writes.next_request();
   x.by = std::move(msg.by);
   x.at_ms = to_ms(context->clock.agreed());
   x.what = std::move(msg.what);
-  if (has_new_rules) {
+  if (msg.wants_new_rules || !msg.if_version.empty()
+      || std::holds_alternative<replicated::change_role>(x.what)) {
     x.rules = replicated::newest_rules;
     x.if_version = msg.if_version;
   }

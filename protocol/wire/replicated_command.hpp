@@ -300,7 +300,7 @@ struct change_parts {
   auto fields() { return std::tie(service, changes); }
 };
 
-/// While a member runs 0.2.0, the store proposes its steps instead.
+/// Changes the users and permissions of a role in one step.
 struct change_role {
   access::role_change what;
 
