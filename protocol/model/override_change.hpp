@@ -29,7 +29,6 @@ struct override_terms {
   std::int64_t until_ms = 0;
 
   auto fields() { return std::tie(reason, until_ms); }
-  friend bool operator==(const override_terms&, const override_terms&) = default;
 };
 
 /// Sets or removes one part of the override of an instance.

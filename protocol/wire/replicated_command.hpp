@@ -291,9 +291,6 @@ struct finish_import {
 
 /// Changes single parts of overrides of one service.
 struct change_parts {
-  static constexpr needed_level needs{wire_level::release_0_3,
-                                      "overrides have no parts until all nodes are upgraded"};
-
   service_name service;
   std::vector<part_change> changes;
 

@@ -141,8 +141,7 @@ void override_planner::change(const std::string& id, const instance* published,
     const auto* old = counterpart(before, part);
     if (old && part.until_ms == 0)
       plan_.removed_end_ms = std::max(plan_.removed_end_ms, old->until_ms);
-    if (old && origin_.has_parts && !origin_.names_versions && !wish.part
-        && shortens_maintenance(part, *old))
+    if (old && !origin_.names_versions && !wish.part && shortens_maintenance(part, *old))
       plan_.refusal = {ec::version_conflict,
                        old->set_by + " has taken " + id
                          + " offline for longer, with the same reason. Give another reason"};
@@ -164,70 +163,16 @@ override_ptr override_planner::store_parts(const std::string& id, const edited& 
   if (count_offline(x.parts) > offline_parts_max)
     plan_.refusal = {ec::illegal_value, "an instance can be offline for at most "
                                           + std::to_string(offline_parts_max) + " reasons"};
-  if (plan_.commands.empty())
-    plan_.commands.emplace_back(replicated::change_parts{replicated::name_of(*service_->key), {}});
-  auto& changes = std::get<replicated::change_parts>(plan_.commands.front()).changes;
   auto before = parts_of(override_in(service_->overrides, id));
   for (auto& old : before)
     if (const auto* next = counterpart(x.parts, old); !next || !is_same_part(*next, old)) {
       plan_.versions.add(version_of(id, old));
-      changes.push_back({id, old, true});
+      plan_.changes.push_back({id, old, true});
     }
   for (const auto& next : x.parts)
     if (const auto* old = counterpart(before, next); !old || !is_same_part(next, *old))
-      changes.push_back({id, next});
+      plan_.changes.push_back({id, next});
   return override_of_parts(x.parts);
-}
-
-/// For 0.2.0, where an override has one reason and one end, and pins the weight and the state.
-override_ptr override_planner::store_whole(const std::string& id, const edited& x) {
-  auto service = replicated::name_of(*service_->key);
-  const auto* known = override_in(service_->overrides, id);
-  auto& commands = plan_.commands;
-  if (x.parts.empty()) {
-    // Each command copies all overrides of its service, so instances share commands.
-    if (commands.empty() || !std::holds_alternative<replicated::expire_overrides>(commands.back()))
-      commands.emplace_back(replicated::expire_overrides{service, {}});
-    std::get<replicated::expire_overrides>(commands.back()).marks.push_back({id, known->set_ms});
-    return nullptr;
-  }
-  const auto& lead = *std::ranges::max_element(x.parts, {}, [](auto& one) {
-    return std::tuple(one.how == override_part::mode::releasing, one.what == kind::offline,
-                      one.how != override_part::mode::pinned);
-  });
-  if (lead.how != override_part::mode::releasing
-      && (count_offline(x.parts) > 1 || std::ranges::any_of(x.parts, [&](auto& one) {
-            bool has_new_end = one.until_ms != 0 && one.set_ms >= origin_.at_ms;
-            return one.until_ms != lead.until_ms && (!origin_.expects_one_end || has_new_end);
-          })))
-    plan_.refusal = {
-      ec::unavailable,
-      "this has to wait until all nodes are upgraded: " + id
-        + " has an override with another reason or end, and 0.2.0 can keep only one"};
-  auto parts = override_of_parts(x.parts);
-  auto shown = with_override(x.published ? *x.published : instance(), *parts);
-  instance_override next{x.published ? shown.weight : parts->weight,
-                         shown.enabled,
-                         parts->metadata,
-                         origin_.by,
-                         origin_.at_ms,
-                         lead.reason,
-                         lead.until_ms};
-  override_terms terms{lead.reason, lead.until_ms};
-  auto* last =
-    commands.empty() ? nullptr : std::get_if<replicated::put_limited_overrides>(&commands.back());
-  if (!last || last->terms != terms)
-    last = &std::get<replicated::put_limited_overrides>(
-      commands.emplace_back(replicated::put_limited_overrides{{service, {}}, terms}));
-  auto& changes = last->what.changes;
-  auto count = changes.size();
-  if (known && known->weight != next.weight)
-    changes.push_back({id, next, override_change::kind::set_weight});
-  if (known && known->metadata != next.metadata)
-    changes.push_back({id, next, override_change::kind::set_metadata});
-  if (changes.size() == count || known->enabled != next.enabled)
-    changes.push_back({id, next, override_change::kind::set_enabled});
-  return std::make_shared<const instance_override>(std::move(next));
 }
 
 override_plan override_planner::finish(const std::vector<client_id>& doubted) && {
@@ -241,12 +186,11 @@ override_plan override_planner::finish(const std::vector<client_id>& doubted) &&
     if (std::ranges::is_permutation(before, x.parts, is_same_part))
       continue;
     // Nobody has asked for the values that Nacos' calls pin beside the changed one.
-    if (!origin_.has_parts || (x.published && count_offline(x.parts) == 0))
-      std::erase_if(x.parts, [published = x.published](auto& one) {
-        return one.how == override_part::mode::pinned
-               && is_needless(one, published ? *published : instance());
+    if (x.published && count_offline(x.parts) == 0)
+      std::erase_if(x.parts, [&published = *x.published](auto& one) {
+        return one.how == override_part::mode::pinned && is_needless(one, published);
       });
-    auto next = origin_.has_parts ? store_parts(id, x) : store_whole(id, x);
+    auto next = store_parts(id, x);
     plan_.instances.push_back(id);
     std::ranges::move(way_back(id, before, parts_of(next.get())), std::back_inserter(plan_.undo));
     plan_.set_ms = std::max(plan_.set_ms, known ? known->set_ms : 0);

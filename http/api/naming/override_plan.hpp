@@ -37,10 +37,6 @@ struct override_wish {
 struct override_origin {
   std::string by;
   std::int64_t at_ms = 0;
-  /// False while a member runs 0.2.0, whose overrides have no parts.
-  bool has_parts = true;
-  /// The caller is written for 0.2.0, where the end of a change replaces that of all others.
-  bool expects_one_end = false;
   /// The caller has seen what the change replaces.
   bool names_versions = false;
 };
@@ -60,8 +56,8 @@ struct override_plan {
   bool found = false;
   /// The changed overrides, as `ip:port:cluster`.
   std::vector<std::string> instances;
-  std::vector<replicated::command> commands;
-  /// The parts that the commands replace.
+  std::vector<part_change> changes;
+  /// The parts that the changes replace.
   version_set versions;
   std::vector<undo_step> undo;
   /// Why the change can't be made. Nothing if it can.
@@ -110,7 +106,6 @@ private:
   void change(const std::string& id, const instance* published, const override_wish& wish,
               version_set& versions);
   override_ptr store_parts(const std::string& id, const edited& x);
-  override_ptr store_whole(const std::string& id, const edited& x);
   void compare(override_table next, const std::vector<client_id>& doubted);
 
   service_view_ptr service_;

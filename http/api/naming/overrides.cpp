@@ -64,16 +64,12 @@ struct override_task {
   /// With `service` null: the group, or empty for all of them.
   std::string group;
   bool is_preview = false;
-  bool expects_one_end = false;
   std::string by;
   /// See `version_set::allows`. Empty for no condition.
   std::string if_version;
   ticket_ptr answer;
 
-  override_origin origin() const {
-    return {by, to_ms(node->clock.agreed()), members_understand(node_level, node->cluster),
-            expects_one_end, !if_version.empty()};
-  }
+  override_origin origin() const { return {by, to_ms(node->clock.agreed()), !if_version.empty()}; }
 
   bool covers(const service_key& x) const {
     return service ? service->view() == x.view()
@@ -229,26 +225,23 @@ outcome result_of(const std::vector<outcome>& changes, const std::string& json) 
 /// @param has_condition whether the changes may only replace the versions that their plans have
 void propose_plans(const override_task& x, std::vector<override_plan> plans, std::string json,
                    bool has_condition) {
-  std::size_t count = 0;
-  for (auto& plan : plans) {
+  for (auto& plan : plans)
     if (plan.refusal)
       return complete(x.answer, std::move(*plan.refusal));
-    count += plan.commands.size();
-  }
   if (x.is_preview)
     return complete(x.answer, {ec::none, std::move(json)});
-  auto tickets = joined_tickets(count, [json = std::move(json), answer = x.answer](auto& results) {
-    complete(answer, result_of(results, json));
-  });
+  std::erase_if(plans, [](auto& plan) { return plan.changes.empty(); });
+  auto tickets =
+    joined_tickets(plans.size(), [json = std::move(json), answer = x.answer](auto& results) {
+      complete(answer, result_of(results, json));
+    });
   auto next = tickets.begin();
   for (auto& plan : plans)
-    for (auto& command : plan.commands) {
-      bool is_pinned = has_condition && std::holds_alternative<replicated::change_parts>(command);
-      send_change(*x.node, {.what = std::move(command),
-                            .by = x.by,
-                            .answer = std::move(*next++),
-                            .if_version = is_pinned ? plan.versions.replaced() : ""});
-    }
+    send_change(*x.node, {.what = replicated::change_parts{replicated::name_of(*plan.service),
+                                                           std::move(plan.changes)},
+                          .by = x.by,
+                          .answer = std::move(*next++),
+                          .if_version = has_condition ? plan.versions.replaced() : ""});
 }
 
 void run(const override_task& x) {
@@ -288,7 +281,6 @@ override_task read_scope(http_call& c) {
   x.group = c.optional("groupName");
   x.by = c.asked_by();
   x.if_version = c.if_version();
-  x.expects_one_end = x.if_version.empty() && !c.params.find("release");
   x.is_preview = read_flag(c, "preview");
   if (x.is_preview)
     c.audit = audited::refusals;
