@@ -135,8 +135,6 @@ public:
   /// Sets whether this member leaves elections to others for a while, because one of them should
   /// lead.
   void yield(bool yields) { yields_ = yields; }
-  /// Sets whether all members wait long enough for `settings::idle_heartbeat`.
-  void allow_idle_heartbeat(bool is_allowed) { may_idle_ = is_allowed; }
   /// Stops leading, for example because the disk fails.
   void step_down();
   /// Confirms a read (§6.4). `take_reads` returns it later, unless this member stops leading.
@@ -270,7 +268,6 @@ private:
   /// When the `silence` began.
   steady_time leader_confirmed_ = never;
   steady_time heartbeat_due_ = never;
-  bool may_idle_ = true;
 
   // On a candidate.
   std::map<member_id, bool> votes_;

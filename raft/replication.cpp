@@ -155,7 +155,7 @@ void core::send_heartbeats() {
   auto is_current = [this](auto& x) {
     return x.second.round == round_ && x.second.matched == log_.last_index();
   };
-  bool is_idle = may_idle_ && pending_reads_.empty() && std::ranges::all_of(progress_, is_current);
+  bool is_idle = pending_reads_.empty() && std::ranges::all_of(progress_, is_current);
   heartbeat_due_ = now_ + (is_idle ? how_.idle_heartbeat : how_.heartbeat);
   ++round_;
   for (auto& [id, x] : progress_) {

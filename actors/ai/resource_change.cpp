@@ -1,7 +1,6 @@
 #include "actors/ai/resource_change.hpp"
 
 #include "actors/ai/resource_reads.hpp"
-#include "actors/cluster/cluster_context.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/ai/describe_change.hpp"
 #include "protocol/ai/nacos_resource.hpp"
@@ -216,8 +215,7 @@ void resource_change::follow(const resource& theirs) {
     return;
   if (auto& x = edit_or_create(); x.is_copy)
     take_state(x, theirs);
-  // A bridge of 0.2.0 would copy the latest prompt to Nacos.
-  has_followed_ = members_understand(node_level, plan_.node.cluster);
+  has_followed_ = true;
 }
 
 // --- the plan ---

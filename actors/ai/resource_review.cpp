@@ -1,7 +1,6 @@
 // What one user may do with a prompt, a skill or an AgentSpec in a namespace with a review. The
 // rules compare the resource before and after a change, so that they cover every call.
 #include "actors/ai/resource_change.hpp"
-#include "actors/cluster/cluster_context.hpp"
 #include "protocol/review/direct_change.hpp"
 #include "protocol/review/draft_author.hpp"
 #include "protocol/wire/record_version.hpp"
@@ -77,10 +76,6 @@ void resource_change::approve(resource_version& x) {
 void resource_change::pass_review() {
   if (is_from_nacos)
     throw review_refusal(name_, "to copy from Nacos, ask an administrator to exempt your user");
-  if (!members_understand(node_level, plan_.node.cluster))
-    throw review_refusal(
-      name_,
-      "only exempt users can change prompts, skills and AgentSpecs until all nodes are upgraded");
   for (std::size_t i = 0; next_ && i < next_->versions.size(); ++i) {
     auto& x = next_->versions[i];
     if (x.state == version_state::draft)

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "actors/base/joined_tickets.hpp"
-#include "actors/cluster/cluster_context.hpp"
 #include "config/visible_text.hpp"
 #include "logging/logs.hpp"
 #include "protocol/configs/config_rules.hpp"
@@ -155,7 +154,7 @@ void send_checked(const api_environment& env, checked_publish x) {
       return confirm_first(env, std::move(x));
     bool edits_details =
       configs::changes_details(publish, entry.get(), !x.change.if_version.empty());
-    auto rollout = effect_on_rollout(node, publish, entry.get(), !edits_details);
+    auto rollout = effect_on_rollout(publish, entry.get(), !edits_details);
     if (auto* direct = std::get_if<replicated::change_config>(&x.change.what))
       rollout.mark(std::get<configs::publish>(direct->what));
     else
@@ -183,19 +182,17 @@ bool refuses_broken(const node_context& node, std::string_view namespace_id) {
                              [&](auto x) { return x == "*" || x == namespace_id; });
 }
 
-rollout_effect effect_on_rollout(const node_context& node, const configs::publish& x,
-                                 const config_entry* entry, bool is_way_back) {
+rollout_effect effect_on_rollout(const configs::publish& x, const config_entry* entry,
+                                 bool is_way_back) {
   const auto* rollout = entry && x.gray.empty() ? entry->gray(rollout_name) : nullptr;
   if (!rollout)
     return {};
   auto name = "rollout " + std::to_string(rollout->version.number);
   bool is_unchanged =
     is_content_of(entry->formal, x.content) && entry->formal.encrypted_key == x.encrypted_key;
-  // 0.2.0 ends a rollout only if the content changes.
-  if (is_unchanged && !(is_way_back && members_understand(node_level, node.cluster)))
+  if (is_unchanged && !is_way_back)
     return {"the content is unchanged, so " + name
-              + " stays open. To go back, stop it with nacre rollouts stop",
-            false, true};
+            + " stays open. To go back, stop it with nacre rollouts stop"};
   return {"this change has ended " + name, is_unchanged};
 }
 

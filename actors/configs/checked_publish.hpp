@@ -32,7 +32,6 @@ struct rollout_effect {
   std::string warning;
   /// It ends although the content stays the same.
   bool needs_mark = false;
-  bool stays_open = false;
 
   /// See `configs::apply_with_details`.
   void mark(configs::publish& x) const {
@@ -44,7 +43,7 @@ struct rollout_effect {
 /// Decides whether a caller's publish ends the open rollout.
 /// @param entry may be null
 /// @param is_way_back whether the formal content, published again, is meant to replace the rollout
-rollout_effect effect_on_rollout(const node_context& node, const configs::publish& x,
-                                 const config_entry* entry, bool is_way_back);
+rollout_effect effect_on_rollout(const configs::publish& x, const config_entry* entry,
+                                 bool is_way_back);
 
 } // namespace nacre

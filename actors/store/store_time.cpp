@@ -102,8 +102,6 @@ void store_state::tick() {
   if (disk.hangs(now))
     disk_fails("a write has been running for more than 3 s");
   core->yield(context->is_draining() && !nodes_for_clients(*context).empty());
-  // 0.2.0 has a shorter election timeout.
-  core->allow_idle_heartbeat(members_understand(wire_level::release_0_3, context->cluster));
   if (hindrance().empty()) {
     if (now >= leader_ends())
       core->lose_leader();

@@ -2,7 +2,6 @@
 #include <map>
 
 #include "actors/access/user_with_role.hpp"
-#include "actors/cluster/cluster_context.hpp"
 #include "actors/messages/access.hpp"
 #include "http/api/access/access_call.hpp"
 #include "http/api/admin_call.hpp"
@@ -123,8 +122,7 @@ std::optional<reply> remove_own_user(http_call& c) {
   const auto& opts = c.context().options.access;
   json_writer out;
   out.begin_object().field("done", true);
-  out.field("loginsEnded", opts.has_company_login() && name.starts_with(opts.type + ':')
-                             && members_understand(node_level, c.context().cluster));
+  out.field("loginsEnded", opts.has_company_login() && name.starts_with(opts.type + ':'));
   return c.change(replicated::change_role{{.first = {access::remove_user{name}}, .role = name}},
                   later_or_error(c, out.end_object().take()));
 }

@@ -1,5 +1,4 @@
 // /v1/auth and /v3/auth: users (Nacos `UserController`).
-#include "actors/cluster/cluster_context.hpp"
 #include "actors/messages/access.hpp"
 #include "http/api/access/access_call.hpp"
 #include "http/api/admin_call.hpp"
@@ -60,9 +59,7 @@ std::optional<reply> delete_user(http_call& c) {
   auto name = required_text(c, "username");
   auto& node = c.context();
   auto& opts = node.options.access;
-  // 0.2.0 can't end the logins of a company's user.
-  bool ends_logins = opts.has_company_login() && name.starts_with(opts.type + ':')
-                     && members_understand(node_level, node.cluster);
+  bool ends_logins = opts.has_company_login() && name.starts_with(opts.type + ':');
   if (ends_logins)
     name = new_name(c, "username"); // the store keeps it
   send_change(node,

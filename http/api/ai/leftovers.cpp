@@ -1,6 +1,5 @@
 // Removes the files of Nacos' prompts and skills, which a bridge of 0.2.0 or an import has copied.
 #include "actors/base/joined_tickets.hpp"
-#include "actors/cluster/cluster_context.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/ai/resource_call.hpp"
 #include "protocol/access/crypto.hpp"
@@ -20,9 +19,6 @@ bool is_leftover(const config_entry& x) {
 
 std::optional<reply> remove_leftovers(http_call& c) {
   auto& node = c.context();
-  if (!node.bridges.state.get()->empty() && !members_understand(node_level, node.cluster))
-    return own_error(409, "a bridge of 0.2.0 would remove these files in Nacos too. First upgrade "
-                          "all nodes, or remove the bridge");
   std::vector<configs::change> removals;
   node.configs.table.for_each([&, user = author_of(c)](const config_entry_ptr& x) {
     if (is_leftover(*x))

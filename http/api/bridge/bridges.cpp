@@ -2,7 +2,6 @@
 #include <algorithm>
 
 #include "actors/base/joined_tickets.hpp"
-#include "actors/cluster/cluster_context.hpp"
 #include "actors/open_bridge.hpp"
 #include "config/join_list.hpp"
 #include "http/api/admin_call.hpp"
@@ -155,10 +154,6 @@ std::optional<reply> remove_bridge(http_call& c) {
   // Nacos can't know a key that the cluster has created.
   auto& opts = node.options.access;
   bool may_share_key = !opts.token_key.empty() || !opts.previous_token_key.empty();
-  if (may_share_key && !members_understand(node_level, node.cluster))
-    return report_or_error({ec::unavailable,
-                            "0.2.0 can't end the logins of Nacos. First run all nodes with a later "
-                            "release. Until then, you can pause the bridge"});
   send_change(node, {.what = replicated::change_bridge{std::move(removal)},
                      .by = c.asked_by(),
                      .answer = c.later(bridge_changed),

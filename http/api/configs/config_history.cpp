@@ -248,10 +248,7 @@ configs::publish publish_of(const http_call& c, const config_event& x,
 std::optional<reply> publish_again(http_call& c, const config_event& x,
                                    const config_version& version) {
   auto change = publish_of(c, x, version);
-  auto& node = c.context();
-  auto rollout = effect_on_rollout(node, change, node.configs.table.find(x.key).get(), true);
-  if (rollout.stays_open) // the clients would not go back
-    return own_error(409, rollout.warning);
+  auto rollout = effect_on_rollout(change, c.context().configs.table.find(x.key).get(), true);
   auto warning = std::make_shared<std::string>(std::move(rollout.warning));
   rollout.mark(change);
   return c.change(replicated::change_config{std::move(change)},

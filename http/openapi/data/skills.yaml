@@ -128,8 +128,6 @@ operations:
 
   - routes:
       DELETE /nacre/admin/ai/leftovers: deleteAiLeftovers
-    description: >-
-      Covers all namespaces, and changes nothing in Nacos. The status is 409 while a bridge exists and a member runs
-      0.2.0.
+    description: Covers all namespaces, and changes nothing in Nacos.
     parameters: [dryRun]
     returns: {type: object, properties: {configurations: {type: integer}}, example: {configurations: 110}}

@@ -341,7 +341,6 @@ TEST_CASE("heartbeats are rare only while all members answer and have all entrie
     g.held = {3};
     g[1].propose("a");
   }
-  SUBCASE("a member has a shorter timeout") { g[1].allow_idle_heartbeat(false); }
   g.pass(600ms);
   CHECK(longest_pause() == settings().heartbeat);
 }
