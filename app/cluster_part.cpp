@@ -30,8 +30,8 @@ cluster_part::cluster_part(io_threads& threads, const node_context_ptr& node)
   auto self = lookup_->own(opts.server_ip);
   node->cluster =
     std::make_shared<cluster_context>(self, to_ms(node->clock.wall()) * 1'000, std::move(members));
-  node->cluster->network = std::make_shared<grpc_peer_network>(
-    threads_, opts.cluster, self, link_limits(), node->run_id, opts.access.enabled);
+  node->cluster->network =
+    std::make_shared<grpc_peer_network>(threads_, opts.cluster, self, link_limits(), node->run_id);
 }
 
 cluster_part::~cluster_part() {

@@ -62,7 +62,6 @@ bool receive_frame(const node_context& node, const std::string& from, std::strin
 link_handlers handlers_of(std::shared_ptr<const node_context> node) {
   link_handlers x;
   x.run_id = node->run_id;
-  x.needs_logins = node->options.access.enabled;
   x.admits = [node](const std::string& address) {
     return !node->cluster->now()->was_removed(address);
   };

@@ -75,8 +75,6 @@ public:
 struct link_handlers {
   /// Identifies this run of the process, so that the node notices when it dials itself.
   std::uint64_t run_id = 0;
-  /// See `link_header::auth`.
-  bool needs_logins = false;
   /// Whether the node at `address` may join. Only removed members may not.
   std::function<bool(const std::string& address)> admits;
   /// A link opened. `back` sends frames to the peer over the same link.

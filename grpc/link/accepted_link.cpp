@@ -201,8 +201,6 @@ const link_refusal* accepted_link::on_hello(const wire::Payload& message) {
   set_header(reply, link_header::name, desk_->self);
   set_header(reply, link_header::level, std::to_string(static_cast<std::uint32_t>(node_level)));
   set_header(reply, link_header::release, own_build().text());
-  if (desk_->handlers.needs_logins)
-    set_header(reply, link_header::auth, "0");
   phase_ = phase::proving;
   frames_.send_message(*this, serialized(reply));
   return nullptr;

@@ -172,8 +172,6 @@ void dialed_link::say_hello() {
   set_header(hello, link_header::release, own_build().text());
   set_header(hello, link_header::run, std::to_string(settings_->run_id));
   set_header(hello, link_header::hint, secret_hint(settings_->identity.value, said_.dialer_nonce));
-  if (settings_->needs_logins)
-    set_header(hello, link_header::auth, "0");
   frames_.send_message(*this, serialized(hello));
 }
 

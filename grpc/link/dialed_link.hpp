@@ -25,8 +25,6 @@ struct dial_settings {
   const watched_tls& tls;
   /// Identifies this run of the node.
   std::uint64_t run_id = 0;
-  /// See `link_header::auth`.
-  bool needs_logins = false;
 };
 
 /// The dialing side of a link. The public functions may be called on any thread. Everything else

@@ -24,11 +24,11 @@ http2_limits dial_limits(const link_limits& limits) {
 /// All dialled links, and a worker for them on each I/O thread.
 struct grpc_peer_network::links {
   links(io_threads& io, const cluster_options& opts, std::string self, const link_limits& limits,
-        std::uint64_t run_id, bool needs_logins)
+        std::uint64_t run_id)
     : threads(io),
       tls(io.front(), tls_settings_of(opts), client_tls),
       settings(std::make_shared<const dial_settings>(
-        dial_settings{identity_of(opts), std::move(self), limits, tls, run_id, needs_logins})),
+        dial_settings{identity_of(opts), std::move(self), limits, tls, run_id})),
       common(dial_limits(limits), counters) {
     for (std::size_t i = 0; i < io.size(); ++i)
       workers.push_back(std::make_unique<http2_worker>(io.at(i), common));
@@ -87,8 +87,8 @@ private:
 
 grpc_peer_network::grpc_peer_network(io_threads& threads, const cluster_options& opts,
                                      std::string self, const link_limits& limits,
-                                     std::uint64_t run_id, bool needs_logins)
-  : links_(std::make_unique<links>(threads, opts, std::move(self), limits, run_id, needs_logins)) {}
+                                     std::uint64_t run_id)
+  : links_(std::make_unique<links>(threads, opts, std::move(self), limits, run_id)) {}
 
 grpc_peer_network::~grpc_peer_network() { links_->close_all(); }
 

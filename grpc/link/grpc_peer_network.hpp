@@ -20,8 +20,7 @@ public:
   /// @param run_id identifies this run of the node
   /// @throws std::runtime_error if a TLS file can't be used
   grpc_peer_network(io_threads& threads, const cluster_options& opts, std::string self,
-                    const link_limits& limits = {}, std::uint64_t run_id = 0,
-                    bool needs_logins = false);
+                    const link_limits& limits = {}, std::uint64_t run_id = 0);
 
   /// Closes all links and waits until their listeners are notified. Must not run on an I/O thread.
   ~grpc_peer_network() override;

@@ -67,9 +67,6 @@ inline constexpr const char* release = "release";
 inline constexpr const char* hint = "hint";
 /// Identifies the dialer's run of the process, see `link_handlers::run_id`.
 inline constexpr const char* run = "run";
-/// `0` from a node with authentication. Only for 0.2.0, which serves everybody if it lacks the
-/// option: a new node of that release exits instead of joining.
-inline constexpr const char* auth = "auth";
 } // namespace link_header
 
 /// The acceptor's reason for the only refusal that is about TLS. Its status code doesn't show that.
