@@ -18,7 +18,7 @@ std::string health_text(bool is_healthy, std::size_t problems) {
   return "works, with " + counted(static_cast<std::int64_t>(problems), "warning") + '.';
 }
 
-/// As in `0.2.0+2a0ce84c1b2f`. A build from an archive has no commit.
+/// As in `0.3.0+2a0ce84c1b2f`. A build from an archive has no commit.
 std::string version_text(const json_value& member) {
   std::string commit(member["commit"].string().value_or(""));
   return cell(member["version"]) + (commit.empty() ? "" : "+" + commit);

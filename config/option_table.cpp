@@ -1067,7 +1067,6 @@ std::vector<option_row> oidc_rows() {
                   "may be empty.",
           .has_default = false},
          field(&oidc_options::admin_roles), "names, separated by commas", any_text),
-    // 0.2.0 ignores unknown keys with this prefix, so the line can be added before the upgrade.
     boolean({.keys = {"nacos.plugin.auth.oidc.allow-http"},
              .help = "Use a provider on another machine without TLS. Whoever can change that "
                      "traffic can then log in as any user."},

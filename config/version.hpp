@@ -15,7 +15,7 @@ struct build_name {
   /// Empty if it is not known.
   std::string commit;
 
-  /// As in `0.2.0+2a0ce84c1b2f`, which is how nodes introduce themselves to others.
+  /// As in `0.3.0+2a0ce84c1b2f`, which is how nodes introduce themselves to others.
   std::string text() const;
 
   /// Whether both may be the same program.

@@ -100,7 +100,7 @@ std::string publish_config_body(const config_key& key, default_tenant tenant,
     out.field("casMd5", expected_md5);
   out.key("additionMap").begin_object();
   for (auto& [name, value] : version.details)
-    if (name != message_detail) // the other side may be a nacre whose upgrade is not complete
+    if (name != message_detail) // it explains the publish in nacre, not its copy
       out.field(name, value);
   if (!version.encrypted_key.empty())
     out.field("encryptedDataKey", version.encrypted_key);

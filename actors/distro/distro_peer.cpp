@@ -38,7 +38,7 @@ constexpr milliseconds flight_max{30'000};
 /// Minimum interval between notifications to `membership` about frames other than heartbeats.
 constexpr milliseconds heard_interval{200};
 
-/// How often to look at unanswered questions. A heartbeat of 0.2.0 is up to this late.
+/// How often to look at unanswered questions. Also the margin for a late heartbeat.
 constexpr auto link_check_interval = 250ms;
 
 /// Maximum number of unanswered questions. Further ones are not sent.

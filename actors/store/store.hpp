@@ -130,7 +130,7 @@ private:
 
   // --- store_peers.cpp: the stores of other nodes ---
   void meet_twin(const std::string& address);
-  /// 0.2.0 sends this until it knows the level of this node. Its next hello has the report.
+  /// No member sends this. It only keeps its index in the format.
   void on_peer(const store_heard&, const store_hello&) {}
   void on_peer(const store_heard& from, const store_hello_with_report& greeting);
   void on_peer(const store_heard& from, const store_offer& x);

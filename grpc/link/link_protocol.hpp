@@ -61,7 +61,7 @@ inline constexpr const char* proof = "proof";
 inline constexpr const char* name = "name";
 /// The sender's `node_level`.
 inline constexpr const char* level = "level";
-/// The release of the sender, such as `0.2.0+2a0ce84c1b2f`, for operators.
+/// The release of the sender, such as `0.3.0+2a0ce84c1b2f`, for operators.
 inline constexpr const char* release = "release";
 /// Which secret the dialer has; see `secret_hint`.
 inline constexpr const char* hint = "hint";

@@ -132,7 +132,7 @@ struct instance_override {
   std::string reason{};
   /// When it ends. 0: only when it is removed.
   std::int64_t until_ms = 0;
-  /// Empty if it comes from Nacos' calls, a bridge or 0.2.0. Otherwise, only these parts replace
+  /// Empty if it comes from Nacos' calls, a bridge or old data. Otherwise, only these parts replace
   /// the client's values. The fields above then have their values, and the terms of the newest one.
   std::vector<override_part> parts{};
 

@@ -57,7 +57,7 @@ struct end_evacuation {
 };
 
 /// Makes a group a mirror, or ends that if the home is `this_site`. As a change of its own, only
-/// stored logs and 0.2.0 have it.
+/// stored logs have it.
 struct put_home {
   config_group group;
   std::string home;

@@ -7,11 +7,11 @@ namespace nacre {
 /// Version of the messages, log entries and snapshots that a node understands. Each level includes
 /// the lower ones. Add one when the previous release can't read what this one writes.
 ///
-/// Nodes exchange the numbers, so these never change. A newer peer may report one without a name.
+/// Nodes exchange the numbers, so these never change. Peers and data folders may have one without a
+/// name.
 enum class wire_level : std::uint32_t {
   /// Nothing is known or stored.
   none = 0,
-  release_0_2 = 17,
   release_0_3 = 18,
 };
 

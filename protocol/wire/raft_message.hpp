@@ -44,7 +44,7 @@ struct membership {
 };
 
 enum class entry_kind : std::uint8_t {
-  /// Has no effect. Leaders of earlier releases wrote one first.
+  /// Has no effect. Only stored logs have it.
   empty,
   command,
   /// Changes the group from this entry on, even before it is committed (§4.1). The first entry of

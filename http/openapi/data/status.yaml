@@ -39,10 +39,10 @@ schemas:
       ready: true
       self: "10.0.0.1:8848"
       mode: standalone
-      version: "0.2.0"
+      version: "0.3.0"
       commit: 533626352f48
       leader: "10.0.0.1:8848"
-      members: [{address: "10.0.0.1:8848", state: UP, leader: true, version: "0.2.0", commit: 533626352f48}]
+      members: [{address: "10.0.0.1:8848", state: UP, leader: true, version: "0.3.0", commit: 533626352f48}]
       services: 1
       instances: 1
       unhealthyPersistentInstances: 0
