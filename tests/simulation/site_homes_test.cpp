@@ -136,4 +136,20 @@ TEST_CASE("a failover during a planned move drops nothing, also after a restart"
   CHECK(world.run_until([&] { return world.agree("G", "y"); }, 10s));
 }
 
+TEST_CASE("a site that records no moves only becomes the home of a group that is empty here") {
+  two_homes world;
+  world.on_answer = [](std::size_t, const std::string&, std::string& body) {
+    constexpr std::string_view evidence = R"("recordsMoves":true,)";
+    for (auto at = body.find(evidence); at != std::string::npos; at = body.find(evidence))
+      body.erase(at, evidence.size());
+  };
+  world.put(0, "EMPTY", "x", "1");
+  world.put(1, "USED", "x", "1");
+  for (const std::string group : {"USED", "*"})
+    CHECK(world.says(1, "sites/home/preview?home=a&namespaceId=public&groupName=" + group,
+                     "a can't record a move"));
+  CHECK(world.home(1, "a", "EMPTY") == two_homes::result::done);
+  CHECK(world.agree("EMPTY", "x"));
+}
+
 TEST_SUITE_END();

@@ -182,12 +182,12 @@ private:
       for (auto& [group, x] : found) {
         if (!x.problem.empty())
           return complete(answer_, {ec::unavailable, x.problem});
-        // 0.2.0 records no moves while it has never reached a member.
+        // Nothing refuses a site for its release, so it may be one that records no moves.
         if (!x.role.has_evidence && could_lose_changes(group, x))
           return complete(
             answer_,
             {ec::illegal_value,
-             asked_.home + " can't record a move. Start all of its nodes, with 0.2.0 or later"});
+             asked_.home + " can't record a move. Upgrade it, and start all of its nodes"});
         is_namespace_move_ = is_namespace_move_ || is_move(group, x);
         has_idle_group_ = has_idle_group_ || (group != whole_ && is_idle(group, x));
         has_configs_there_ = has_configs_there_ || x.configs_there > 0;
