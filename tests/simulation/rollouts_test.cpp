@@ -8,7 +8,7 @@
 // S5: under a review, only approved contents reach further clients.
 // S6: the command widens only after a whole wait of good checks, and its status fits the history.
 #include "actors/configs/read_config.hpp"
-#include "cli/rollout_driver.hpp"
+#include "cli/configs/rollout_driver.hpp"
 #include "http/server/relay.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/text/text.hpp"
