@@ -1,6 +1,7 @@
 """Prompts, skills and AgentSpecs move completely from a model of Nacos 3.2.4, which stays unchanged."""
 
 import concurrent.futures
+import hashlib
 import json
 import sys
 
@@ -10,7 +11,7 @@ from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.nodes import CONFIGS
 from tests.harness.program import main
 from tests.system.ai import resources as ai
-from tests.system.ai.registry import data_of, play
+from tests.system.ai.registry import data_of, play, started
 from tests.system.ai.resources import PROMPT, SKILLS, SPECS, change, skill
 from tests.system.bridge.ai_model import LATEST_PROMPTS, PASSWORD, AiModel, AiMove, is_file_of_nacos
 from tests.system.bridge.site import READY, UNHEALTHY, Site
@@ -122,6 +123,26 @@ def test_the_files_of_nacos_are_not_exchanged(run):
     check_equal([move.data_of(x) for x in (move.nacos, move.node)], [theirs, {}], "both sides after the removal")
     move.copy(ALL)
     check_finishes(move)
+
+
+def test_leftovers_are_removed_without_a_bridge(run):
+    """Earlier releases have also written the latest version of a prompt under a name that no reader accepts."""
+    node = started(run, "nacos.core.param.check.enabled=false")
+    for key in ("support", "翻译"):
+        ai.release_prompt(node, key, "1.0.0", "Hello")
+    node.publish("app.yaml", "a: 1", group="skill_center")
+    node.publish("其他.json", "of a user", group=LATEST_PROMPTS)
+    kept = ai.configs(node)
+    node.publish("skill_index.json", "{}", group="skill_pdf")
+    node.publish("翻译.json", "{}", group=LATEST_PROMPTS, appName=hashlib.md5("翻译".encode()).hexdigest())
+    before = ai.configs(node)
+
+    status, text = node.request("DELETE", "/nacre/admin/ai/leftovers", dryRun="true")
+    check_equal((status, json.loads(text), ai.configs(node)), (200, {"configurations": 2}, before), "a dry run")
+    has(commands.run(node, "ai", "clean"), "removed 2 configurations")
+    check_equal(ai.configs(node), kept, "what stays")
+    for key in ("support", "翻译"):
+        has(ai.served_text(node, PROMPT, key), "Hello")
 
 
 def test_a_client_that_asks_for_a_private_file_gets_no_copy(run):

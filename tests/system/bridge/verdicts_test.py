@@ -244,6 +244,24 @@ def test_a_nacos_that_stops_before_the_end_is_no_finished_move(run):
     check_equal(move.take_over()[0], 409, "the status of the take-over")
 
 
+def test_commands_never_succeed_without_a_verdict(run):
+    move = Move(run)
+    move.start()
+    move.await_obstacles()
+    front = Proxy(move.node.port)
+    front.rewrite(lambda _, body: body.replace(b'"joined":', b'"other":'), "node=all")
+    for words in (["bridge", "status"], ["configs", "missing"], ["connections", "--apps"]):
+        status, output = move.node.attempt(*words, "--server", front.url)
+        check(status == 1 and "no verdict" in output, f"{words}: {status} {output}")
+
+    front.refuse(404, path="/verdict")
+    for words in (["finish"], ["finish", "--yes"], ["remove", "--yes"]):
+        status, output = move.node.attempt("bridge", *words, "--server", front.url)
+        check(status == 1 and "404" in output, f"{words}: {status} {output}")
+    states = [(x["name"], x["finished"]) for x in move.node.get(BRIDGES)["bridges"]]
+    check_equal(states, [("nacos", False)], "the bridges")
+
+
 def test(run):
     def play(case):
         first_log = len(run.logs)

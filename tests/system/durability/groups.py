@@ -154,6 +154,18 @@ def test_new_node_with_database_settings_joins(site):
     a.await_healthy()
 
 
+def test_members_of_a_group_restart_with_database_settings(site):
+    nodes = site.cluster()
+    start(*nodes)
+    await_leader(*nodes)
+    for data_id in ("first", "second"):  # the first restart finds no data
+        for node in nodes:
+            node.stop()
+        start_all(nodes, same_data=True, settings=DATABASE)
+        publish_everywhere(nodes, data_id, "v1")
+    await_contents(nodes, {"first": "v1", "second": "v1"})
+
+
 def test_empty_node_that_has_run_alone_serves_no_configurations_as_a_member(site):
     a, b, c = site.node(), site.node(), site.node()
     a.start()

@@ -342,6 +342,15 @@ def test_a_failed_first_import_with_database_settings_does_not_end_with_nothing(
     check_equal(content(node, "app.yml"), 404, "the answer without the settings")
 
 
+def test_database_settings_stop_no_node_that_has_started_before(node):
+    node.start()
+    for earlier, later in ((404, "v1"), ("v1", "v2")):
+        node.stop()
+        node.start(True, ["spring.sql.init.platform=mysql"])
+        check_equal(content(node, "app.yml"), earlier, "the answer after the restart")
+        node.publish("app.yml", later, group="DEFAULT_GROUP")
+
+
 def test_a_folder_grants_no_role_that_its_database_would_not_have(node):
     node.start()
 

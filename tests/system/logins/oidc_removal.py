@@ -103,6 +103,10 @@ def test_a_removal_warns_of_a_name_that_may_be_wrong(site):
     output, warnings = remove(node, "ldap:root")
     check_equal(output, "", "the output for the other kind of login")
     check("the user's tokens stay valid" in warnings, f"warnings about the other kind of login: {warnings}")
+    site.command("users", "add", "ldap:root")
+    output, warnings = remove(node, "ldap:root")
+    check_equal(output, "user removed: ldap:root\n", "the output for an entry of the other kind")
+    check("the user's tokens stay valid" in warnings, f"warnings about an entry of the other kind: {warnings}")
     check_equal([backup_status(node, x) for x in tokens], [200, 200], "backups after these removals")
 
     name = caller(node, tokens[0])["user"]
