@@ -75,7 +75,7 @@ def test_other_shapes_are_refused(run):
 
 
 def test_records_with_wrong_types_are_converted_for_readers(run):
-    """0.2.0 has stored them as it got them."""
+    """Earlier releases have stored them as it got them."""
     node = started(run)
     resources.release_prompt(node, "list", "1.0.0", "{{n}}", variables='[{"name":"n","defaultValue":"NUMBER"}]')
     data_of(store_agent(node, "POST", card("travel", "1", skills=[{"id": "NUMBER", "examples": ["SHAPE"]}])))

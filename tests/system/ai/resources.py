@@ -133,5 +133,5 @@ def edit_stored(node, group, data_id, old, new):
 
 
 def forget_md5s(node, kind, name):
-    """Makes the list of versions like one of 0.2.0, which accepts any content."""
+    """Makes the list of versions like one of an earlier release, which has no checksums."""
     edit_stored(node, f"nacre-{WORD[kind]}", name, r',"md5":"\w*"', "")

@@ -5,13 +5,12 @@ import sys
 
 from tests.harness import web
 from tests.harness.cases import add_names, cases_of, run_cases
-from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
+from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.nodes import AUTH_ON, BACKUP, CONFIGS, start_all
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main
 from tests.harness.proxy import Proxy
-from tests.harness.releases import add_previous, install_previous
 from tests.system.bridge.site import UNHEALTHY
 
 PASSWORD = "of the administrator"
@@ -169,66 +168,20 @@ def test_a_running_bridge_reports_that_nacos_was_closed(run):
     check_equal(severities(node), [], "the problems after the remedy")
 
 
-# --- from the previous release ---
-
-
-def start_previous(run):
-    nodes = run.cluster()
-    for node in nodes:
-        node.binary = str(run.options.previous)
-    start_all(nodes)
-    return nodes
-
-
-def restart_each(nodes, binary, judge):
-    for node in nodes:
-        nacre(node, "drain", "--wait")
-        node.stop()
-        node.binary = binary
-        node.start(True)
-        judge()
-
-
-def test_upgrade_keeps_an_open_bridge_running(run):
-    nacos, nodes = start_nacos(run, ADMIN_ONLY), start_previous(run)
+def test_an_open_bridge_keeps_running_and_prevents_no_drain(run):
+    nacos, nodes = start_nacos(run, ADMIN_ONLY), run.cluster()
+    start_all(nodes, settings=[ALLOWED])
     bridge(nodes[0], "add", as_nacos_3(nacos))
-    versions = iter(range(len(nodes)))
-
-    def copies():
-        content = f"version {next(versions)}"
-        nacos.publish(KEY["dataId"], content)
+    for number, restarted in enumerate(nodes):
+        nacre(restarted, "drain", "--wait")
+        restarted.stop()
+        restarted.start(True)
+        nacos.publish(KEY["dataId"], f"version {number}")
         for node in nodes:
-            await_copy(node, content)
-        check_equal(wait_for(lambda: severities(nodes[0]), "the status reports it"), ["error"], "the problems")
-
-    restart_each(nodes, run.nacre, copies)
+            await_copy(node, f"version {number}")
+        wait_for(lambda: "error" in severities(nodes[0]), "the status reports it")
+    check_equal(severities(nodes[0]), ["error"], "the problems")
     nacre(nodes[0], "drain", "--wait")
-
-
-def test_upgrade_leaves_a_new_node_of_the_previous_release_outside(run):
-    """Without the option, it would serve the data of nodes with logins to everybody."""
-    *others, new = nodes = run.cluster()
-    start_all(nodes, settings=[AUTH_ON, WITH_ADMIN])
-    others[0].token = others[0].await_login("nacos", PASSWORD)
-    others[0].publish(KEY["dataId"], "password: of-the-database")
-    new.kill()
-    new.binary = str(run.options.previous)
-    new.launch()
-    check_equal(PROCESSES.wait(new.process, TIMEOUT_S), 1, "exit status")
-    check("auth-not-set" in new.log_text().splitlines()[-1], "the last line of the log lacks the reason")
-    check(not any(b"of-the-database" in x.read_bytes() for x in new.data.rglob("*") if x.is_file()), "it stored data")
-    check(all(x.is_ready() for x in others), "another node is not ready")
-
-
-def add_options(parser):
-    parser.add_argument("--upgrade", action="store_true", help="run the cases that need the previous release instead")
-    add_previous(parser)
-    add_names(parser)
-
-
-def install(options):
-    if options.upgrade:
-        install_previous(options)
 
 
 def test(run):
@@ -240,9 +193,8 @@ def test(run):
         finally:
             PROCESSES.kill_all()
 
-    cases = cases_of(sys.modules[__name__], names=run.options.names)
-    run_cases([x for x in cases if x.__name__.startswith("test_upgrade_") == run.options.upgrade], play)
+    run_cases(cases_of(sys.modules[__name__], names=run.options.names), play)
 
 
 if __name__ == "__main__":
-    main(test, __doc__, add_options, install)
+    main(test, __doc__, add_names)

@@ -109,10 +109,8 @@ class AiModel:
 class AiMove(Move):
     """Both sides run, and have no bridge yet."""
 
-    def __init__(self, run, count=1, binary=None, has_login=False):
+    def __init__(self, run, count=1, has_login=False):
         super().__init__(run, count)
-        for node in self.nodes:
-            node.binary = str(binary or node.binary)
         self.login = {"username": "nacos", "password": PASSWORD} if has_login else {}
         self.nacos.start(settings=[AUTH_ON, f"nacre.auth.admin-password={PASSWORD}"] if has_login else [])
         start_all(self.nodes, settings=["nacre.auth.allow-open-bridges=true"] if has_login else [])

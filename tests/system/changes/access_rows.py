@@ -190,8 +190,7 @@ def delete_role(x):
     return x.write("PUT", ROLES, role=x.name, removeUsers=[x.name], revoke=[READ], ifVersion=x.version())
 
 
-@row(User, OWN_ROLE, conflicts=[a_holder], after_upgrade=[None, a_holder])
+@row(User, OWN_ROLE, conflicts=[a_holder])
 def undo_role_change(x):
-    """While a member runs 0.2.0, a change of a role returns no version, so the console offers no undo."""
     done = x.me.send("PUT", ROLES, role=x.name, removeUsers=[x.name], revoke=[READ], ifVersion=x.version())
     return x.write("PUT", ROLES, role=x.name, addUsers=[x.name], grant=[READ], ifVersion=done.version)

@@ -103,8 +103,7 @@ def rolled_back(state):
 
 
 SUBMITTED = {"latest": FOURTH, "draft": None}
-# A node of 0.2.0 drops fields that the digest covers, so each of its changes is a conflict.
-WITH_DIGEST = {"needs": [my_draft], "conflicts": [a_replaced_draft, another_latest], "keeps": [a_move], "after_upgrade": [a_move]}
+WITH_DIGEST = {"needs": [my_draft], "conflicts": [a_replaced_draft, another_latest], "keeps": [a_move]}
 
 
 def label_rows(kind):

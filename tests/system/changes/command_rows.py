@@ -153,7 +153,7 @@ def nacre_sites_allow(x):
     return command(x, "sites", "allow", x.follower)
 
 
-@row(Override, OFFLINE, keeps=[a_weight, some_metadata], waits=[a_maintenance])
+@row(Override, OFFLINE, keeps=[a_weight, some_metadata, a_maintenance])
 def nacre_offline(x):
     return command(x, "offline", x.name, ADDRESS, "--reason", "deployment")
 
@@ -168,7 +168,7 @@ def nacre_weight(x):
     return command(x, "weight", x.name, ADDRESS, 3)
 
 
-@row(Override, ONLINE, needs=[my_offline], keeps=[a_weight, a_maintenance], after_upgrade=[a_maintenance])
+@row(Override, ONLINE, needs=[my_offline], keeps=[a_weight, a_maintenance])
 def nacre_overrides_clear(x):
     return command(x, "overrides", x.name, "--clear", ADDRESS, "--reason", "deployment")
 

@@ -14,7 +14,6 @@ SUBMITTED = {"drafts": ["pending"]}
 
 
 def undo(x, done, **more):
-    """While a member runs 0.2.0, some changes have no entry in the history, so the rows change contents."""
     return x.write("POST", f"{ADMIN}/undo", **x.key, change=done.json["change"], ifVersion=done.version, **more)
 
 

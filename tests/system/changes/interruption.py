@@ -34,10 +34,6 @@ class Outcome(typing.NamedTuple):
     def check_is_conflict(self):
         self.refusal().check_is_conflict()
 
-    def check_waits(self):
-        self.refusal().check_waits()
-        check("0.2.0" in self.text, f"the command doesn't say what has to wait: {self.text}")
-
 
 class Forwarder(http.server.BaseHTTPRequestHandler):
     def forward(self):

@@ -13,16 +13,13 @@ class Override(Instance):
     def create(self):
         super().create()
         self.target = {"service": self.name, "instance": ADDRESS}
-        if self.site.previous:
-            self.colleague = self.site.observer  # 0.2.0 itself replaces the whole override
-            self.is_whole = True
 
     def override(self, user):
         return self.explained(user)["override"] or {}
 
     def state(self, user):
         found = self.override(user)
-        parts = found.get("parts", [{"part": "offline", **found}] if found.get("enabled") is False else [])
+        parts = found.get("parts", [])
         return {"weight": found.get("weight", 1), "metadata": found.get("metadata") or None,
                 **{f"offline for {x['reason']}": True for x in parts if x["part"] == "offline"}}
 
@@ -59,7 +56,7 @@ def some_metadata(x):
     x.colleague.send("PUT", OVERRIDES, **x.target, metadata={"zone": "theirs"})
 
 
-@row(Override, OFFLINE, keeps=[a_weight, some_metadata], waits=[a_maintenance])
+@row(Override, OFFLINE, keeps=[a_weight, some_metadata, a_maintenance])
 def take_offline(x):
     return x.change("PUT", enabled=False, reason="deployment")
 
@@ -69,17 +66,17 @@ def undo_offline(x):
     return x.undo("PUT", enabled=False, reason="deployment")
 
 
-@row(Override, ONLINE, needs=[my_offline], keeps=[a_weight], conflicts=[a_maintenance], after_upgrade=[a_maintenance])
+@row(Override, ONLINE, needs=[my_offline], keeps=[a_weight], conflicts=[a_maintenance])
 def bring_online(x):
     return x.change("PUT", enabled=True)
 
 
-@row(Override, OFFLINE, needs=[my_offline], keeps=[a_weight], waits=[a_maintenance])
+@row(Override, OFFLINE, needs=[my_offline], keeps=[a_weight, a_maintenance])
 def undo_online(x):
     return x.undo("PUT", enabled=True)
 
 
-@row(Override, ONLINE, needs=[my_offline], keeps=[a_weight, a_maintenance], after_upgrade=[a_maintenance])
+@row(Override, ONLINE, needs=[my_offline], keeps=[a_weight, a_maintenance])
 def end_one_part(x):
     return x.change("DELETE", part="offline", reason="deployment")
 

@@ -13,23 +13,20 @@ class Row:
     sets: object
     conflicts: list
     keeps: list
-    waits: list
     needs: list
-    after_upgrade: list
 
 
-def row(kind, sets, conflicts=(), keeps=(), waits=(), needs=(), after_upgrade=()):
+def row(kind, sets, conflicts=(), keeps=(), needs=()):
     """Makes a row of an action on a new record of this kind. It reads, and calls `write` or `command` once.
 
     `sets` is what it changes in the record's state, or a function of the state for that. None removes a key.
     The others are lists of functions of the record. Those in `needs` prepare it. Each of the rest is a colleague's
     change just before the write: the action then `conflicts` and changes nothing, or succeeds and `keeps` that
-    change. If it `waits`, it keeps that change too, but is refused while a member runs 0.2.0.
-    `after_upgrade` lists the changes with which it can't be played until then. None stands for no change."""
+    change."""
 
     def make(act):
-        check(conflicts or keeps or waits, f"{act.__name__} has no second change")
-        return Row(act.__name__, kind, act, sets, conflicts, keeps, waits, needs, after_upgrade)
+        check(conflicts or keeps, f"{act.__name__} has no second change")
+        return Row(act.__name__, kind, act, sets, conflicts, keeps, needs)
 
     return make
 
@@ -40,10 +37,7 @@ def rows_of(*modules):
 
 
 class Record:
-    """Something to change, with a name of its own. `state(user)` is a flat dictionary, read with calls of 0.2.0."""
-
-    # Whether each change replaces all of it, so that any other change may be a conflict.
-    is_whole = False
+    """Something to change, with a name of its own. `state(user)` is a flat dictionary."""
 
     def __init__(self, site):
         self.site, self.me, self.colleague = site, site.me, site.colleague
@@ -98,10 +92,8 @@ def play_once(site, row, second):
     outcome = row.act(record)
     check_equal(len(states), 2, "states around the only write")
     wanted = states[1]
-    if second in row.conflicts or (second and record.is_whole and outcome.status == 409):
+    if second in row.conflicts:
         outcome.check_is_conflict()
-    elif second in row.waits and site.previous:
-        outcome.check_waits()
     else:
         outcome.accepted()
         wanted = present(wanted | (row.sets(wanted) if callable(row.sets) else row.sets))
@@ -110,7 +102,7 @@ def play_once(site, row, second):
     site.records.append(record)
 
 
-def cases(rows, names, is_upgrade):
+def cases(rows, names):
     """Each row is also played alone, because an action that always fails would overwrite nothing either."""
 
     def case_of(row, second):
@@ -120,6 +112,5 @@ def cases(rows, names, is_upgrade):
         case.__name__ = f"{row.name} {f'after {second.__name__}' if second else 'alone'}"
         return case
 
-    every = [case_of(x, second) for x in rows for second in (None, *x.conflicts, *x.keeps, *x.waits)
-             if not (is_upgrade and second in x.after_upgrade)]
+    every = [case_of(x, second) for x in rows for second in (None, *x.conflicts, *x.keeps)]
     return [x for x in every if not names or any(name in x.__name__ for name in names)]

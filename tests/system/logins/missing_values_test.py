@@ -13,7 +13,6 @@ from tests.harness.network import ROUTER, Network
 from tests.harness.nodes import AUTH_ON
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
-from tests.harness.releases import add_previous, install_previous
 from tests.system.logins.ldap_server import BASE, SLAPD, LdapServer, password_of
 from tests.system.logins.site_of_company import caller
 
@@ -37,20 +36,18 @@ def node_with_file(run, settings):
 
 
 def follow_the_errors(run, settings, wanted, check_node):
-    """Adds the printed lines to the file. With --upgrade, the previous release gets them first."""
+    """Adds the printed lines to the file."""
     node, file = node_with_file(run, settings)
     node.launch()
     check_equal(PROCESSES.wait(node.process, TIMEOUT_S), 1, "exit status without the values")
     lines = re.findall(r"add this line: (.*)", node.log_text())
     check_equal(lines, wanted, "the printed lines")
     file.write_text(file.read_text() + "".join(f"{x}\n" for x in lines))
-    for binary in [str(run.options.previous)] * run.options.upgrade + [run.nacre]:
-        node.binary = binary
-        node.start(same_data=True)
-        check_equal(node.set_password("nacos", "administrator")[0], 0, "exit status of nacre password")
-        check_equal(caller(node, node.log_in("nacos", "administrator"))["admin"], True, "the local administrator")
-        check_node(node)
-        node.stop()
+    node.start(same_data=True)
+    check_equal(node.set_password("nacos", "administrator")[0], 0, "exit status of nacre password")
+    check_equal(caller(node, node.log_in("nacos", "administrator"))["admin"], True, "the local administrator")
+    check_node(node)
+    node.stop()
 
 
 def check_ldap_login(node):
@@ -86,16 +83,8 @@ def test_oidc_needs_its_administrators_and_a_value_for_a_remote_http_issuer(run)
                       lambda node: check_equal(caller(node, "")["companyLogin"], "oidc", "the kind of login"))
 
 
-def add_options(parser):
-    parser.add_argument("--upgrade", action="store_true", help="also start the previous release with each line")
-    add_previous(parser)
-    add_names(parser)
-
-
-def install(options):
+def install(_):
     program.require(SLAPD, "ip")
-    if options.upgrade:
-        install_previous(options)
 
 
 def test(run):
@@ -104,4 +93,4 @@ def test(run):
 
 
 if __name__ == "__main__":
-    program.main(test, __doc__, add_options, install, own_network=False)
+    program.main(test, __doc__, add_names, install, own_network=False)
