@@ -1,6 +1,6 @@
 """Replaces the three nodes of a cluster one after another, while real SDKs use it: first by another
-program, as in an upgrade, then by the same one. No call of an SDK may fail, and nothing that a client
-registered or published may be missing."""
+program, as in an upgrade, then by the same one, and then by the first one again. No call of an SDK may fail,
+and nothing that a client registered or published may be missing."""
 
 import time
 
@@ -10,6 +10,7 @@ from tests.harness.network import become_a_host
 from tests.harness.nodes import start_all
 from tests.harness.program import main
 from tests.harness.releases import add_previous, install_previous
+from tests.harness.snapshots import write_snapshots
 
 # How long the lists are watched after the last node has returned.
 WATCHED_AFTER_S = 5
@@ -39,6 +40,10 @@ def run_steps(options, members, watch):
     if "drain" in options.steps:
         for node in members:
             drain_and_replace(node, options.nacre, watch)
+    if "back" in options.steps:
+        write_snapshots(members)
+        for node in members:
+            drain_and_replace(node, options.previous, watch)
     time.sleep(WATCHED_AFTER_S)
 
 
@@ -74,12 +79,12 @@ def play(run):
 def add_options(parser):
     add_previous(parser)
     parser.add_argument("--only", type=words, metavar="LANGUAGE,...", help="the SDKs of these languages")
-    parser.add_argument("--steps", type=words, default="upgrade,drain", help="upgrade, drain, or both")
+    parser.add_argument("--steps", type=words, default="upgrade,drain,back", help="some of upgrade,drain,back")
 
 
 def install_all(options):
     install(options)
-    if "upgrade" in options.steps:
+    if {"upgrade", "back"} & set(options.steps):
         install_previous(options)
 
 

@@ -6,7 +6,7 @@ import typing
 import urllib.parse
 
 from tests.harness import web
-from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.checks import check_equal, wait_for
 from tests.harness.nodes import AUTH_ON, start_all
 from tests.harness.users import add_user, create_admin
 
@@ -30,9 +30,6 @@ class Reply(typing.NamedTuple):
     def check_is_conflict(self):
         check_equal(self.status, 409, f"the status of {self.text[:300]}")
         check_equal((set(self.json), self.json.get("code")), ({"error", "code"}, CONFLICT_CODE), self.text)
-
-    def check_waits(self):
-        check(self.status == 503 and "0.2.0" in self.text, f"no refusal that names 0.2.0: {self.status} {self.text}")
 
 
 class User(typing.NamedTuple):
@@ -94,9 +91,9 @@ class Site:
             wait_for(lambda: user.attempt("GET", "/nacre/admin/status").status == 200
                      and user.get("/nacre/admin/status")["healthy"], f"{user.node.address} is healthy")
 
-    def go_back(self):
-        for node in self.nodes:
+    def replace(self, nodes, binary):
+        for node in nodes:
             node.stop()
-            node.binary = str(self.previous)
+            node.binary = str(binary)
             node.start(same_data=True, settings=[AUTH_ON])
             self.await_members()

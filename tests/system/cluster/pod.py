@@ -42,12 +42,8 @@ class Pod(NodeProcess):
         self.environment = {
             "MODE": "cluster", "NACOS_APPLICATION_PORT": str(PORT),
             "SERVICE_NAME": DOMAIN, "NACOS_REPLICAS": str(members),
-            "CLUSTER_CONF": str(self.folder / "no-file"), **variables,
+            "CLUSTER_CONF": str(self.folder / "no-file"), "NACOS_AUTH_ENABLE": "false", **variables,
         }
-        if self.scene.names_all_members:
-            self.environment["NACOS_SERVERS"] = " ".join(
-                f"{host_name(i)}:{PORT}" for i in range(members)
-            )
         give = self.scene.names.give, self.host_name, self.host.address
         if name_after_s:
             self.naming = asyncio.get_running_loop().call_later(name_after_s, *give)
@@ -57,7 +53,6 @@ class Pod(NodeProcess):
 
     def run_container(self):
         self.answered, self.stopping = time.monotonic(), False
-        self.environment |= self.scene.secret  # the kubelet reads it for each container
         self.run([
             "--data-dir", str(self.folder / "data"),
             "--set", "nacre.health.denied-networks=0.0.0.0/0,::/0",

@@ -5,7 +5,6 @@ nodes agreed on gets lost, and a node that is ready stays so."""
 
 import asyncio
 import json
-import signal
 import time
 
 from tests.clients.sdks import kits
@@ -35,7 +34,6 @@ LATE_NAME_S = 4.0
 # So many large configurations make the nodes replace their logs by snapshots.
 LONG_LOG_CONFIGS = 120
 FETCHED = "store-configs-complete"  # a node logs this when it has the contents of a snapshot
-OPEN = {"NACOS_AUTH_ENABLE": "false"}
 
 
 class Cluster(Scene):
@@ -51,8 +49,6 @@ class Cluster(Scene):
         self.controller = Controller(self, keeps_volumes=scenario != "without_volumes")
         self.sdks = sdks.Sdks(self, run.options.kits) if run.options.kits else None
         self.all_pods = []
-        self.names_all_members = scenario == "upgrade"
-        self.secret = {} if scenario == "upgrade" else OPEN
 
     @property
     def nodes(self):
@@ -182,32 +178,14 @@ async def change_program(cluster, ordinal, program, falls_behind=False):
             cluster.complaints.add("the test itself", text=f"{pod.name} has not logged {FETCHED}")
 
 
-async def upgrade_first_pod_without_a_choice(cluster, program):
-    """It exits, and the others keep serving. Its next container starts once the secret has the value."""
-    controller, pod = cluster.controller, cluster.controller.pods[-1]
-    controller.template = program, 3, {}
-    await controller.stop(pod)
-    controller.start(pod)
-    pod.stopping = True  # this exit is no complaint
-    await cluster.calm()
-    status, last = await pod.end(signal.SIGKILL), pod.log_lines()[-1]
-    if status != 1 or "NACOS_AUTH_ENABLE" not in last:
-        cluster.complaints.add("no exit with the remedy", place=pod.name, text=f"status {status}, and said last: {last}")
-    cluster.secret = OPEN
-    pod.run_container()
-    await controller.until_ready(pod)
-
-
 async def upgrade(cluster):
-    """From the previous release to this one. Going back is only promised while a node still runs that release."""
+    """From the previous release to this one and back, first with two pods and then with all."""
     old, new = cluster.options.previous, cluster.options.nacre
     cluster.writes.config_bytes = LARGE_BYTES
     rollouts = UpgradedRollouts(cluster)
     await start(cluster, old)
     await rollouts.start()
     await cluster.writes.add_configs(LONG_LOG_CONFIGS)
-    await cluster.begin("an upgrade without NACOS_AUTH_ENABLE")
-    await upgrade_first_pod_without_a_choice(cluster, new)
     await cluster.begin("a new node catches up with old nodes")
     await change_program(cluster, 2, new, falls_behind=True)
     await rollouts.check_running()
@@ -230,6 +208,17 @@ async def upgrade(cluster):
     await change_program(cluster, 1, new, falls_behind=True)
     await cluster.begin("restart after the upgrade")
     await restart(cluster)
+    await rollouts.check_running()
+    await cluster.begin("back after the upgrade")
+    await change_program(cluster, 2, old)
+    await change_program(cluster, 1, old)
+    await change_program(cluster, 0, old)
+    await cluster.calm()
+    await cluster.writes.check_all()
+    await rollouts.check_running()
+    await cluster.begin("the rollout ends at a new node")
+    await change_program(cluster, 2, new)
+    await cluster.calm()
     await rollouts.finish()
 
 

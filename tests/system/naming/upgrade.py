@@ -1,4 +1,4 @@
-"""What a cluster brings along from the previous release."""
+"""What a cluster brings along from the previous release, and takes back to it."""
 
 from tests.system.naming.clocks import WRONG_BY_S, Reader, restart_all
 from tests.system.naming.site import start_together
@@ -14,9 +14,10 @@ def test_time_that_got_ahead_before_an_upgrade_survives_restarts(site):
     reader.read("with all clocks ahead", lead_s=WRONG_BY_S)
     for clock in clocks:
         clock.step_to(0)
-    for node in nodes:
-        node.stop()
-        node.binary = site.run.nacre
-        node.start()
-        reader.read(f"after the upgrade of {node.name}")
-    restart_all(nodes, reader)
+    for step, binary in (("the upgrade", site.run.nacre), ("going back", site.run.options.previous)):
+        for node in nodes:
+            node.stop()
+            node.binary = str(binary)
+            node.start()
+            reader.read(f"after {step} at {node.name}")
+        restart_all(nodes, reader)

@@ -5,6 +5,7 @@ import time
 from tests.harness.checks import check, check_equal, throughout, wait_for
 from tests.harness.commands import Command
 from tests.harness.nodes import start_all
+from tests.harness.snapshots import write_snapshots
 from tests.system.inspector.site import FIRST, SECOND, register
 from tests.system.overrides.parts import DISK, METADATA, WEIGHT
 from tests.system.overrides.shop import FREQUENT_CHECKS, SHORT_EXPIRY
@@ -124,7 +125,7 @@ def test_parts_survive_restarts_from_the_log_and_from_snapshots(site):
 
     restart()
     check_all("from the log")
-    site.write_snapshots(site.nodes)
+    write_snapshots(site.nodes)
     restart()
     check_all("from its snapshot")
     emptied.kill()

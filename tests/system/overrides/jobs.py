@@ -2,7 +2,7 @@
 
 import subprocess
 
-from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually, wait_for
+from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
 from tests.harness.nodes import command_environment
 from tests.harness.processes import PROCESSES
 from tests.harness.program import require
@@ -47,10 +47,6 @@ class Job:
         eventually(lambda: self.is_at(command), STEP_S, f"the script runs its command {command}")
         work()
         (self.folder / command).unlink()
-
-    def await_output(self, text):
-        wait_for(lambda: self.is_at("stop") or text in self.output(), f"the script prints: {text}")
-        check(not self.is_at("stop"), f"the script stops the instance:\n{self.output()}")
 
     def ends(self):
         check_equal(PROCESSES.wait(self.process, STEP_S), 0, f"exit status after:\n{self.output()}")

@@ -1,19 +1,19 @@
-"""Data, commands, scripts and members of 0.2.0. `previous/` has the script and the hook from its guide."""
+"""Data, commands, scripts and members of 0.3.0. `previous/` has the script and the hook from its guide."""
 
 import copy
 import pathlib
 
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.commands import Command
+from tests.harness.nodes import list_together
+from tests.harness.snapshots import write_snapshots
 from tests.system.inspector.site import FIRST, SECOND, SERVICE, register
-from tests.system.overrides.guide import hook_of_the_page, script_of_the_page
-from tests.system.overrides.jobs import begin_deployment, deploy, finish_deployment, run_hook
-from tests.system.overrides.parts import DISK
-from tests.system.overrides.shop import SHORT_EXPIRY, SOON_S, current_overrides, without
+from tests.system.overrides.guide import script_of_the_page
+from tests.system.overrides.jobs import deploy, run_hook
+from tests.system.overrides.parts import DISK, METADATA, WEIGHT
+from tests.system.overrides.shop import SHORT_EXPIRY, SOON_S, current_overrides
 
 PREVIOUS = pathlib.Path(__file__).with_name("previous")
-# The refusal of a change that 0.2.0 can't store.
-WAITS = "upgraded"
 
 
 def restart(site, nodes, binary, settings=()):
@@ -31,32 +31,24 @@ def with_command(node, binary):
     return other
 
 
-def summaries(node):
-    """What both releases show."""
-    return [without(x, "parts", "holdsUntil") for x in current_overrides(node)]
-
-
-def mixed_cluster(site, **instance):
-    """Only the last node runs 0.2.0."""
-    site.open(nodes=3, binary=site.run.options.previous, **instance)
-    restart(site, site.nodes[:2], site.run.nacre)
-    site.provide(FIRST, SECOND, **instance)
-    return site.nodes
-
-
 def test_stored_overrides_keep_their_meaning(site):
+    """0.3.0 stores them without parts while it has never reached a listed member."""
     node = site.open(binary=site.run.options.previous, ephemeral="false")
+    node.stop()
+    list_together(node, site.run.node("unreached"))
+    node.start(same_data=True)
     offline, timed, updated = (f"127.0.7.{x}" for x in (3, 4, 5))
     site.provide(offline, timed, updated, ephemeral="false")
     site.command("weight", 0.5, "--reason", "slow")
     site.command("offline", "--reason", "new disk", ip=offline)
-    site.write_snapshots([node])
+    write_snapshots([node])
     site.command("offline", "--reason", "move", "--for", "1h", ip=timed)
     site.nacos("PUT", ip=updated, weight=4, metadata='{"lane":"blue"}', ephemeral="false")
-    before, hosts = summaries(node), site.consumers_get()
+    before, hosts = current_overrides(node), site.consumers_get()
 
+    node.options = []
     restart(site, [node], site.run.nacre, SHORT_EXPIRY)
-    check_equal(summaries(node), before, "the overrides")
+    check_equal(current_overrides(node), before, "the overrides")
     check_equal(site.consumers_get(), hosts, "what consumers get")
     check_equal(set(site.parts()), {("online", "slow"), ("weight", "slow")}, "the parts of a weight")
     check_equal(set(site.parts(ip=offline)), {DISK, ("weight", "new disk")}, "the parts of an offline instance")
@@ -116,72 +108,26 @@ def test_the_previous_script_and_hook_work_with_new_nodes(site):
         check_equal(site.override(), None, "the override after the hook")
 
 
-def test_beside_an_older_member_nothing_is_lost_and_going_back_works(site):
-    new, _, old = nodes = mixed_cluster(site, ephemeral="false")
-    site.command("weight", 0.5, "--reason", "new disk")
-    site.command("offline", "--reason", "new disk")
-    site.command("weight", 3, "--for", "1h", ip=FIRST, node=old)
-    before = summaries(old)
-    check_equal([(x["enabled"], x["weight"]) for x in before], [(True, 3), (False, 0.5)], "the overrides")
-
-    for words in (["offline", "--reason", "deployment"], ["weight", 2, "--for", "1h"]):
-        refusal = site.command(*words, status=1)
-        check(WAITS in refusal.errors(), refusal)
-    site.clear("--reason", "deployment")
-    for node in nodes:
-        check_equal(summaries(node), before, f"the overrides at {node.address}")
-    listing = Command(with_command(old, site.run.nacre), "overrides").ends()
-    check("offline" in listing.lines_with("new disk"), listing)
-
-    site.write_snapshots(nodes)
-    restart(site, nodes[:2], site.run.options.previous)
-    for node in nodes:
-        check_equal(summaries(node), before, f"the overrides at {node.address} after going back")
-    site.command("online", node=new)
-    site.await_second(0.5)
-
-
-def test_the_script_and_the_hook_work_beside_an_older_member(site):
-    mixed_cluster(site)
+def test_parts_work_beside_an_older_member_and_after_going_back(site):
+    site.open(nodes=3, binary=site.run.options.previous)
+    nodes = site.nodes
+    restart(site, nodes[:2], site.run.nacre)
+    site.set_all_parts(**{"for": "1h"})
+    site.command("offline", "--reason", "move", node=with_command(nodes[-1], site.run.nacre))
+    check_equal(set(site.parts()), {DISK, WEIGHT, METADATA, ("offline", "move")}, "the parts")
+    before = current_overrides(nodes[0])
     deploy(site, script_of_the_page())
-    site.await_second(1)
-    check_equal(site.override(), None, "the override after the script")
-    site.command("offline", "--reason", "new disk")
-    run_hook(site, hook_of_the_page(), SOON_S)
-    site.await_second(1)
-    restart(site, site.nodes[:1], site.run.options.previous)
 
+    def check_all(when):
+        for node in nodes:
+            check_equal(current_overrides(node), before, f"the overrides at {node.address} {when}")
+        site.await_second(None)
 
-def test_the_deployment_of_an_instance_in_maintenance_waits_for_the_last_upgrade(site):
-    first, _, last = mixed_cluster(site)
-    site.command("offline", "--reason", "new disk")
-    job = begin_deployment(site, script_of_the_page())
-    job.await_output(WAITS)
-    restart(site, [last], site.run.nacre)
-    finish_deployment(site, job)
-    check_equal([x for x in site.parts() if x[0] == "offline"], [DISK], "the offline entries")
-    site.await_second(None)
-
-    first.stop()
-    first.binary = str(site.run.options.previous)
-    first.launch(same_data=True)
-    wait_for(lambda: not first.runs(), "the previous release refuses the data folder")
-    check_equal(first.process.returncode, 1, "its exit status")
-
-
-def test_a_new_command_takes_over_no_entry_at_an_older_member(site):
-    old = with_command(mixed_cluster(site, ephemeral="false")[-1], site.run.nacre)
-    site.command("offline", "--reason", "new disk")
-    before = summaries(old)
-    for words in (["offline", SERVICE, SECOND], ["overrides", "--clear", SECOND]):
-        command = Command(old, *words, "--reason", "deployment")
-        wait_for(lambda: command.process.poll() is not None, "the command ends")
-        check_equal(summaries(old), before, f"the overrides after {command}")
-
-
-def test_the_previous_command_gets_no_weight_without_its_end_beside_an_older_member(site):
-    new = mixed_cluster(site)[0]
-    site.command("offline", "--reason", "new disk")
-    old = with_command(new, site.run.options.previous)
-    refusal = site.command("weight", 3, "--for", "5m", node=old, status=1)
-    check(WAITS in refusal.errors(), refusal)
+    check_all("after a deployment")
+    restart(site, nodes[2:], site.run.nacre)
+    write_snapshots(nodes)
+    check_all("after the upgrade")
+    restart(site, nodes, site.run.options.previous)
+    check_all("after going back")
+    site.command("online")
+    site.await_second(0.5, "blue")

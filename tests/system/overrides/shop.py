@@ -3,9 +3,9 @@
 import contextlib
 import json
 
-from tests.harness.checks import SLOWNESS, Failed, check, check_equal, wait_for
+from tests.harness.checks import SLOWNESS, Failed, check_equal, wait_for
 from tests.harness.commands import Command
-from tests.harness.nodes import CONFIGS, INSTANCE, SHORT_WARM_UP, start_all
+from tests.harness.nodes import INSTANCE, SHORT_WARM_UP, start_all
 from tests.system.inspector.site import FIRST, SECOND, SERVICE, Site
 
 OVERRIDES = "/nacre/admin/overrides"
@@ -63,17 +63,6 @@ class Shop(Site):
 
     def stop(self, ip):
         self.nacos("DELETE", ip=ip)
-
-    def write_snapshots(self, nodes):
-        def are_written():
-            if all(x.get("/nacre/admin/store")["firstIndex"] > 1 for x in nodes):
-                return True
-            filler = f"{nodes[0].get('/nacre/admin/store')}" + "x" * 1_000_000
-            status, text = nodes[0].send_form("POST", CONFIGS, dataId="filler", group="G", content=filler)
-            check(status in (200, 503), f"a long publish: {status} {text}")
-            return False
-
-        wait_for(are_written, "the nodes have written snapshots")
 
     # --- what the nodes show ---
 

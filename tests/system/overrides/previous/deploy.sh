@@ -33,4 +33,4 @@ sh -c "$stop"
 retry registered false    # so that the old registration isn't taken for the new one
 sh -c "$start"
 retry registered true
-retry nacre overrides --clear "$address" -n "$namespace"
+retry nacre overrides --clear "$address" -n "$namespace" --reason deployment
