@@ -17,7 +17,7 @@ from tests.harness.network import Network
 from tests.harness.not_judged import not_judged
 from tests.harness.program import ROOT, main
 from tests.system.cluster.clients import Beating, Connected
-from tests.system.cluster.growth import publish_before_the_third_node_starts
+from tests.system.cluster.growth import publish_before_the_third_node_starts, take_offline_before_the_third_node_starts
 from tests.system.cluster.member import PORT, Member
 from tests.system.cluster.scene import Scene, add_seed, conclude, play_to_end, some_of
 from tests.system.cluster.watch import BEATS_GONE_S, DEAD_NODE_GONE_S, Watch
@@ -433,6 +433,7 @@ def test(run):
     network = Network(NODES)
     if not run.options.faults and not run.options.siege:
         publish_before_the_third_node_starts(run)
+        take_offline_before_the_third_node_starts(run)
     world = World(run, network)
     play_to_end(play(world, chosen_faults(run.options)))
     show_sums(world)

@@ -1,7 +1,9 @@
 """A standalone node becomes a member of a cluster."""
 
+from tests.harness import commands
 from tests.harness.checks import check_equal, wait_for
-from tests.harness.nodes import CONFIGS, list_together, start_all
+from tests.harness.nodes import CONFIGS, INSTANCE, list_together, start_all
+from tests.system.overrides.shop import current_overrides
 
 SERVICE = "/nacos/v1/ns/service"
 
@@ -13,15 +15,25 @@ def check_has(node, published):
     check_equal(node.get(SERVICE, serviceName="shop")["protectThreshold"], 0.5, f"the service at {node.address}")
 
 
-def grow_without_the_third(run, first, settings=()):
-    """The running standalone node joins a list of three, whose third member never starts. With 0.2.0, the other two
-    then record neither the move of a home nor the end of a bridge. @returns these two"""
-    second = run.node("second")
-    second.binary = first.binary
+def take_offline_before_the_third_node_starts(run):
+    """A member that has never started holds back no feature."""
+    first, second, _ = nodes = [run.node(f"incomplete-{number}") for number in (1, 2, 3)]
+    first.start()
+    for ip in ("10.0.0.1", "10.0.0.2"):
+        first.register("shop", ip, ephemeral="false")
     first.stop()
-    list_together(first, second, run.node("unreached"))
-    start_all([first, second], same_data=True, settings=settings)
-    return [first, second]
+    list_together(*nodes)
+    start_all([first, second], same_data=True)
+    for node, reason in ((first, "disk"), (second, "deployment")):
+        node.get(f"{INSTANCE}/list", serviceName="shop", consistency="linearizable")
+        commands.run(node, "offline", "shop", "10.0.0.1:8080", "--reason", reason)
+    for node in (first, second):
+        [override] = current_overrides(node)
+        check_equal(sorted((x["part"], x["reason"]) for x in override["parts"]),
+                    [("offline", "deployment"), ("offline", "disk")], f"the parts at {node.address}")
+    for node in (first, second):
+        node.stop()
+    run.close_logs(x.log for x in nodes)
 
 
 def publish_before_the_third_node_starts(run):
