@@ -145,6 +145,11 @@ def test_a_cluster_opens_the_data_of_released_versions(node):
         check_folders(cluster(node.binary, home, [node.log] * 3), folder)
 
 
+def test_two_members_open_their_data_while_the_third_has_never_been_reached(node):
+    folder = unpack(DATA / "store-9-unreached.tar.xz", node.folder)
+    check_folders(cluster(node.binary, node.folder, [node.log] * 3)[:2], folder)
+
+
 def history_use(node):
     return next(x["use"] for x in node.get("/nacre/admin/limits")["limits"] if x["key"] == HISTORY_LIMIT)
 
