@@ -23,8 +23,8 @@ EXPOSURE_MAX = 20  # in tenths
 PROPERTIES = "etc/nacre/application.properties"
 DATA = "var/lib/nacre"
 # Of the packages that tests make.
-VERSIONS = ("0.3.0~dev+1", "0.3.0~dev+99990101000000")
-NO_VALUE = "nacos.core.auth.enabled has no value"
+VERSIONS = ("0.4.0~dev+1", "0.4.0~dev+99990101000000")
+REMEDY = "Install nacre 0.3.0 first"
 APACHE_TERMS = "TERMS AND CONDITIONS FOR USE, REPRODUCTION, AND DISTRIBUTION"
 
 
@@ -158,11 +158,32 @@ def check_backup(machine):
 
 def check_refused(machine, *installer):
     """The installer fails, and names the remedy."""
-    before = (machine.root / PROPERTIES).read_bytes()
     output = machine.run("sh", "-c", '! "$@"', "sh", *installer)
-    for words in (NO_VALUE, "nacos.core.auth.enabled=true", AUTH_OFF, "can read and change all services"):
-        check(words in output, output)
-    check_equal((machine.root / PROPERTIES).read_bytes(), before, "the properties")
+    check_equal(output.count(REMEDY), 1, f"remedies in {output}")
+
+
+def reporting(version):
+    """A program that only prints its version."""
+    return f"#!/bin/sh\necho nacre {version}\n"
+
+
+def stub_deb(run, name, version, postrm=""):
+    """A package whose program only prints its version. dpkg remembers it until a purge, as it has a `postrm`."""
+    files = run.new_folder("stub") / "files"
+    package_version = f"{version.replace('-', '~')}+1"
+    other = "nacre-static" if name == "nacre" else "nacre"
+    for path, text in {
+        "DEBIAN/control": f"Package: {name}\nVersion: {package_version}\nArchitecture: all\nConflicts: {other}\n"
+                          "Maintainer: nacre\nDescription: a stub\n",
+        "DEBIAN/postrm": f"#!/bin/sh\n{postrm}\n",
+        "usr/bin/nacre": reporting(version),
+    }.items():
+        (files / path).parent.mkdir(parents=True, exist_ok=True)
+        (files / path).write_text(text)
+    execute("chmod", "-R", "755", files)
+    package = files.with_name(f"{name}_{package_version}.deb")
+    execute("dpkg-deb", "--build", files, package)
+    return package
 
 
 def make_deb(build, version, folder):

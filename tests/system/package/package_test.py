@@ -1,6 +1,6 @@
 """Installs the Debian package in new systems of this release, with a real systemd and no route to other machines.
 Uses, upgrades, removes and purges it, and replaces machines of a cluster with the commands of docs/operations/backup.md.
-The package of the previous release is this one with that release's program.
+The package of the previous release is this one with that release's program and scripts.
 
 Needs root, mmdebstrap and systemd-nspawn."""
 
@@ -10,6 +10,7 @@ import http.client
 import json
 import re
 import shutil
+import subprocess
 import sys
 import threading
 
@@ -20,17 +21,19 @@ from tests.harness.network import Network
 from tests.harness.nodes import AUTH_OFF, CONFIGS
 from tests.harness.not_judged import not_judged
 from tests.harness.program import ROOT, absolute, main
-from tests.harness.releases import add_previous, install_previous
+from tests.harness.releases import PREVIOUS, add_previous, install_previous
 from tests.system.cluster.names import replace_files
 from tests.system.package.booted import BootedMachine, new_system
 from tests.system.package.machine import (
     PROPERTIES,
+    REMEDY,
     VERSIONS,
     check_documents_of_deb,
     check_life_of_deb,
     check_refused,
     execute,
     make_deb,
+    stub_deb,
 )
 
 APP = {"dataId": "app.yaml", "group": "G"}
@@ -55,10 +58,21 @@ WITHOUT_VALUE = [
     {PROPERTIES: "nacos.core.auth.admin.enabled=false\n"},
     {DROP_IN: "[Service]\n#Environment=NACOS_AUTH_ENABLE=false\nEnvironment=NACOS_AUTH_ENABLE= TZ=UTC\n"},
 ]
-SECRETS = ("nacos.core.auth.server.identity.key=shop\nnacos.core.auth.server.identity.value={}\n"
-           "nacos.core.auth.plugin.nacos.token.secret.key={}\n")
-OWN_KEY, EXAMPLE_KEY = "YSBrZXkgdGhhdCBvbmx5IHRoaXMgdGVzdCBrbm93cyE=", "VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg="
-BOTH_OPEN = "nacos.core.auth.admin.enabled=false\nnacos.core.auth.console.enabled=false\n"
+REFUSED_VERSIONS = ("0.1.0", "0.2.0-dev", "0.2.0", "0.2.10")
+ACCEPTED_VERSIONS = ("0.3.0-dev", "0.3.0", "0.3.1", "0.4.0-dev", "0.10.0", "0.20.1", "1.0.0", "10.2.0")
+OLD_PROGRAM = "usr/lib/nacre-old"
+# Like 0.2.0, it serves everybody although the properties have no value.
+OLD_WRAPPER = f"""#!/bin/sh
+[ "$1" != --version ] || exec echo nacre 0.2.0
+NACOS_AUTH_ENABLE=false exec /{OLD_PROGRAM} "$@"
+"""
+
+
+def released_file(path):
+    done = subprocess.run(["git", "show", f"{PREVIOUS}:{path}"], cwd=ROOT, stdout=subprocess.PIPE, check=False)
+    if done.returncode:
+        raise Unavailable(f"this clone lacks {path} of the commit {PREVIOUS}")
+    return done.stdout
 
 
 class Site:
@@ -69,14 +83,30 @@ class Site:
         self.first, self.second = (make_deb(run.options.build, x, run.folder) for x in VERSIONS)
         execute("dpkg-deb", "--extract", self.first, run.folder / "files")
         self.program = run.folder / "files/usr/bin/nacre"
-        self.previous = self.repacked("previous", run.options.previous, Version="0.2.0")
+        previous_version = execute(run.options.previous, "--version").split()[1]
+        self.previous = self.repacked("previous", self.make_previous, Version=previous_version)
+        self.old = self.repacked("old", self.make_old, Version="0.2.0")
         self.static = self.repacked("static", None, Package="nacre-static", Conflicts="nacre", Replaces="nacre")
 
-    def repacked(self, name, program, **fields):
+    def make_previous(self, files):
+        execute("strip", "-o", files / "usr/bin/nacre", self.run.options.previous)
+        for name in ("preinst", "postinst", "prerm", "postrm"):
+            (files / "DEBIAN" / name).write_bytes(released_file(f"packaging/debian/{name}"))
+        (files / "usr/share/nacre/restart-service").write_bytes(released_file("packaging/restart-service"))
+        (files / PROPERTIES).write_bytes(released_file("packaging/application.properties"))
+
+    def make_old(self, files):
+        """A stand-in for 0.2.0."""
+        self.make_previous(files)
+        (files / "DEBIAN/preinst").unlink()
+        shutil.copy(files / "usr/bin/nacre", files / OLD_PROGRAM)
+        (files / "usr/bin/nacre").write_text(OLD_WRAPPER)
+
+    def repacked(self, name, change, **fields):
         files, package = self.run.new_folder(name) / "files", self.run.folder / f"{name}.deb"
         execute("dpkg-deb", "--raw-extract", self.first, files)
-        if program:
-            execute("strip", "-o", files / "usr/bin/nacre", program)
+        if change:
+            change(files)
         control = (files / "DEBIAN/control").read_text()
         for field, value in fields.items():
             control = re.sub(rf"(?m)^{field}: .*", f"{field}: {value}", control)
@@ -119,11 +149,14 @@ def test_a_plain_installation_starts_a_closed_node_and_an_upgrade_restarts_it(si
         check_closed(machine)
 
 
-def install_previous_release(site, machine):
-    machine.install(site.previous)
+def install_with_data(site, machine, package):
+    machine.install(package)
+    if package != site.old:
+        machine.open_to_others()
+        machine.start()
     check_equal(machine.request("POST", CONFIGS, **APP, content="1"), (200, "true"), "a write")
-    for package in (site.second, site.static):
-        shutil.copy(package, machine.root / "root")
+    for later in (site.previous, site.second, site.static):
+        shutil.copy(later, machine.root / "root")
 
 
 def check_serves(machine, program):
@@ -132,93 +165,124 @@ def check_serves(machine, program):
     check_equal(machine.request("GET", CONFIGS, **APP), (200, "1"), "a read from another machine")
 
 
-def test_an_upgrade_that_would_close_the_node_is_refused(site):
+def check_old_release_serves(machine):
+    check_equal(machine.run("nacre", "--version"), "nacre 0.2.0\n", "the installed program")
+    check_equal(machine.run("readlink", f"/proc/{machine.unit('MainPID')}/exe"), f"/{OLD_PROGRAM}\n", "the running program")
+    check_equal(machine.request("GET", CONFIGS, **APP), (200, "1"), "a read from another machine")
+
+
+def follow_the_remedy(site, machine, package):
+    """The package of 0.3.0 asks for the value without which other machines would be locked out."""
+    output = machine.shell(f"! apt-get install -y ./{site.previous.name} 2>&1")
+    check(f"{KEY} has no value" in output, output)
+    machine.open_to_others()
+    machine.install(site.previous)
+    check_serves(machine, site.run.options.previous)
+    machine.install(package)
+    check_serves(machine, site.program)
+
+
+def test_a_release_before_0_3_0_is_not_replaced_and_keeps_running(site):
     with site.machine() as machine:
-        install_previous_release(site, machine)
+        install_with_data(site, machine, site.old)
         before = machine.unit("InvocationID")
         check_refused(machine, "apt-get", "install", "-y", f"./{site.second.name}")
-        check_refused(machine, "dpkg", "--install", site.static.name)
+        check_refused(machine, "dpkg", "--install", site.second.name)
         check_equal(machine.run("dpkg", "--audit"), "", "problems of the packages")
         check_equal(machine.unit("InvocationID"), before, "the node")
+        check_old_release_serves(machine)
         machine.reboot()
-        check_serves(machine, site.run.options.previous)
-
-        machine.shell(blocks_in("operations/upgrading.md", "Before you upgrade")[0])
-        machine.install(site.second)
-        check_serves(machine, site.program)
+        check_old_release_serves(machine)
+        follow_the_remedy(site, machine, site.second)
 
 
-def test_an_upgrade_that_would_close_the_admin_api_or_stop_a_member_is_refused(site):
+def test_the_remedy_works_after_a_removal_without_a_purge(site):
     with site.machine() as machine:
-        machine.install(site.previous)
-        execute("dpkg-deb", "--control", site.second, machine.root / "root/new")
-        member = f"nacre.mode=cluster\nnacos.member.list={machine.address}:8848\n"
-        for settings, remedy in (
-            (f"{AUTH_OFF}\n{SECRETS.format(SECRET, OWN_KEY)}", "admin.enabled=false"),
-            (f"{AUTH_OFF}\n{SECRETS.format(SECRET, OWN_KEY)}{BOTH_OPEN}", "accepted"),
-            (f"{AUTH_ON}\n{SECRETS.format('short', OWN_KEY)}{member}", "accepted"),
-            (f"{AUTH_OFF}\n{SECRETS.format('security', EXAMPLE_KEY)}{BOTH_OPEN}{member}", "rotate the secret"),
-            (f"{AUTH_OFF}\n{SECRETS.format(SECRET, EXAMPLE_KEY)}{BOTH_OPEN}{member}", "accepted"),
-            (f"{AUTH_OFF}\n{SECRETS.format(SECRET, EXAMPLE_KEY)}{BOTH_OPEN}{member}"
-             "nacre.cluster.previous-identity-value=security\n", "rotate the secret"),
-            (f"{KEY}=${{NACOS_AUTH_ENABLE:true}}\n{SECRETS.format(SECRET, OWN_KEY)}", "accepted"),
-            (f"{AUTH_OFF}\n{SECRETS.format(SECRET, '/' + OWN_KEY[1:])}", "admin.enabled=false"),
-            (f"{AUTH_OFF}\n{SECRETS.format('security', EXAMPLE_KEY)}{BOTH_OPEN}", "accepted"),
-        ):
-            (machine.root / PROPERTIES).write_text(settings)
-            machine.shell("systemctl stop nacre; systemctl reset-failed; rm -rf /var/lib/nacre/*; systemctl start nacre")
-            verdict = machine.shell("new/preinst upgrade 0.2.0 2>&1 && echo accepted || true")
-            check(remedy in verdict, f"with {settings}: {verdict}")
+        install_with_data(site, machine, site.old)
+        machine.run("apt-get", "remove", "-y", "nacre")
+        check_refused(machine, "apt-get", "install", "-y", f"./{site.second.name}")
+        follow_the_remedy(site, machine, site.second)
 
 
-def test_an_upgrade_that_would_stop_a_node_with_company_logins_is_refused(site):
-    """login_options_test.py has the variants."""
-    line = "nacos.plugin.auth.oidc.admin-role=nacos-admin,nacos_admin"
+def test_the_remedy_works_after_a_refused_switch_of_packages(site):
+    """A switch stops the node before the new package can refuse. dpkg keeps the old package, but apt removes it."""
     with site.machine() as machine:
-        install_previous_release(site, machine)
-        (machine.root / PROPERTIES).write_text(
-            f"{AUTH_OFF}\nnacos.core.auth.console.enabled=true\nnacos.plugin.auth.type=oidc\n"
-            "nacos.plugin.auth.oidc.issuer-uri=http://127.0.0.1:1\nnacos.plugin.auth.oidc.client-id=nacre\n")
-        output = machine.shell(f"! apt-get install -y ./{site.second.name} 2>&1")
-        check(line in output, output)
-        machine.shell(f"echo {line} >>/{PROPERTIES}; systemctl restart nacre")
-        check_serves(machine, site.run.options.previous)
-        machine.install(site.second)
-        check_serves(machine, site.program)
-
-
-def test_a_switch_of_packages_that_would_close_the_node_is_refused(site):
-    """apt removes the other package first."""
-    with site.machine() as machine:
-        install_previous_release(site, machine)
+        install_with_data(site, machine, site.old)
+        check_refused(machine, "dpkg", "--install", site.static.name)
+        machine.reboot()
+        check_old_release_serves(machine)
         for package in (site.static, site.second):
             check_refused(machine, "apt-get", "install", "-y", f"./{package.name}")
-        machine.open_to_others()
-        machine.install(site.static)
-        check_serves(machine, site.program)
+        follow_the_remedy(site, machine, site.static)
 
-        machine.run("sed", "-i", f"/^{AUTH_OFF}/d", f"/{PROPERTIES}")
+
+def test_the_record_of_an_old_package_does_not_block_a_switch_back(site):
+    with site.machine() as machine:
+        machine.install(stub_deb(site.run, "nacre", "0.2.0"))
+        machine.install(stub_deb(site.run, "nacre-static", "0.3.0"))
+        check_equal(machine.run("dpkg-query", "-W", "-f", "${Version}", "nacre"), "0.2.0+1", "what dpkg remembers")
         machine.install(site.second)
         check_closed(machine)
 
 
-def test_the_package_and_the_node_agree_on_what_is_a_value(site):
-    def each(variants, machine):
-        for files in variants:
+def test_only_versions_before_0_3_0_are_refused(site):
+    """The version comes from the program, or else from dpkg's record of the same or the other package."""
+    with site.machine() as machine:
+        shutil.copy(site.static, machine.root / "root")
+        for version in REFUSED_VERSIONS + ACCEPTED_VERSIONS:
+            for name, is_removed in (("nacre-static", False), ("nacre-static", True), ("nacre", True)):
+                shutil.copy(stub_deb(site.run, name, version), machine.root / "root/stub.deb")
+                machine.run("dpkg", "--install", "stub.deb")
+                if is_removed:
+                    machine.run("dpkg", "--remove", name)
+                output = machine.shell(f"dpkg --unpack {site.static.name} 2>&1 && echo accepted || true")
+                is_refused = version in REFUSED_VERSIONS
+                check_equal((REMEDY in output, output.endswith("accepted\n")), (is_refused, not is_refused),
+                            f"the verdict on {name} {version} ({is_removed=}) in {output}")
+                machine.run("dpkg", "--purge", "nacre", "nacre-static")
+
+
+def test_a_failed_step_back_to_an_old_release_is_undone(site):
+    """dpkg calls `preinst abort-upgrade` while the old program is in place."""
+    with site.machine() as machine:
+        install_with_data(site, machine, site.second)
+        shutil.copy(stub_deb(site.run, "nacre", "0.2.0", '[ "$1" != failed-upgrade ]'), machine.root / "root/stub.deb")
+        (machine.root / "var/lib/dpkg/info/nacre.postrm").write_text("#!/bin/sh\nexit 1\n")
+        output = machine.shell("! dpkg --install stub.deb 2>&1")
+        check("post-removal script" in output and REMEDY not in output, output)
+        check_equal(machine.run("dpkg", "--audit"), "", "problems of the packages")
+        machine.reboot()
+        check_serves(machine, site.program)
+
+
+def test_an_upgrade_from_the_previous_release_and_back_keeps_the_data(site):
+    previous = site.run.options.previous
+    with site.machine() as machine:
+        install_with_data(site, machine, site.previous)
+        written = []
+        for package, program in ((site.second, site.program), (site.previous, previous), (site.second, site.program),
+                                 (site.static, site.program), (site.previous, previous), (site.static, site.program)):
+            written.append(f"step-{len(written)}")
+            check_equal(machine.request("POST", CONFIGS, dataId=written[-1], group="G", content=written[-1]),
+                        (200, "true"), "a write")
+            before = machine.unit("InvocationID")
+            machine.install(package, "--allow-downgrades")
+            check(machine.unit("InvocationID") != before, f"the node was restarted for {package.name}")
+            check_serves(machine, program)
+            check_equal([machine.request("GET", CONFIGS, dataId=x, group="G") for x in written],
+                        [(200, x) for x in written], f"the data with {package.name}")
+        machine.install(site.static, "--reinstall")
+        machine.reboot()
+        check_serves(machine, site.program)
+
+
+def test_the_service_is_closed_unless_its_file_or_its_unit_has_a_value(site):
+    with site.machine() as machine:
+        machine.install(site.second)
+        for files in WITH_VALUE + WITHOUT_VALUE:
             for path in (PROPERTIES, DROP_IN, VARIABLES):
                 (machine.root / path).parent.mkdir(exist_ok=True)
                 (machine.root / path).write_bytes(files.get(path, "").encode())
-            yield files
-
-    with site.machine() as machine:
-        machine.install(site.previous)
-        execute("dpkg-deb", "--control", site.second, machine.root / "root/new")
-        for files in each(WITH_VALUE + WITHOUT_VALUE, machine):
-            verdict = machine.shell("new/preinst upgrade 0.2.0 2>/dev/null && echo accepted || echo refused")
-            check_equal(verdict.strip(), "accepted" if files in WITH_VALUE else "refused", f"the package with {files}")
-        machine.open_to_others()
-        machine.install(site.second)
-        for files in each(WITH_VALUE + WITHOUT_VALUE, machine):
             machine.shell("systemctl daemon-reload; systemctl reset-failed nacre; systemctl restart nacre")
             status, _ = machine.request("GET", "/nacos/v1/console/health/readiness")
             check_equal(status, 200 if files in WITH_VALUE else 503, f"the node with {files}")
@@ -280,18 +344,17 @@ def await_health(machine):
     wait_for(lambda: machine.shell("nacre status || true").startswith("The cluster is healthy."), "a healthy cluster")
 
 
-def test_a_cluster_of_the_previous_release_is_upgraded_with_the_step(site):
+def test_a_cluster_of_the_previous_release_is_upgraded_and_goes_back(site):
     with site.machine(1) as first, site.machine(2) as second, site.machine(3) as third:
         machines = [first, second, third]
-        start_nodes(machines, site.previous, "")
+        start_nodes(machines, site.previous, AUTH_OFF)
         wait_for(lambda: first.request("POST", CONFIGS, **APP, content="1")[0] == 200, "a write")
-        for machine in machines:
-            machine.shell(blocks_in("operations/upgrading.md", "Before you upgrade")[0])
-        for machine in machines:
-            output = machine.install(site.second)
-            check("can be stopped" in output, f"the node was not drained: {output}")
-            check_serves(machine, site.program)
-        await_health(first)
+        for package, program in ((site.second, site.program), (site.previous, site.run.options.previous)):
+            for machine in machines:
+                output = machine.install(package, "--allow-downgrades")
+                check("can be stopped" in output, f"the node was not drained: {output}")
+                check_serves(machine, program)
+            await_health(first)
 
 
 @contextlib.contextmanager

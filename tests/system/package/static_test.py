@@ -14,7 +14,6 @@ from tests.system.package.machine import (
     APACHE_TERMS,
     DATA,
     EXPOSURE_MAX,
-    NO_VALUE,
     PROPERTIES,
     VERSIONS,
     check_backup,
@@ -25,9 +24,12 @@ from tests.system.package.machine import (
     execute,
     make_deb,
     own_suite,
+    reporting,
+    stub_deb,
 )
 
 PROGRAM_BYTES_MAX = 25_000_000
+HINT = "serves other machines only if nacos.core.auth.enabled has a value"
 
 
 def files(run, pattern, arch="amd64"):
@@ -101,23 +103,25 @@ def test_rpm(run):
         for package in (first, second):
             shutil.copy(package, machine.root / "tmp")
         rpm = ("rpm", "--force-debian", "--nodeps")
-        check("systemctl enable" in machine.run(*rpm, "-i", f"/tmp/{first.name}"), "the next step is named")
+        output = machine.run(*rpm, "-i", f"/tmp/{first.name}")
+        check("systemctl enable" in output and HINT in output, f"the next steps are named: {output}")
         machine.run("test", "-x", "/usr/share/nacre/restart-service")
         check_plain_service(machine)
         machine.run("systemctl", "enable", "nacre")
         enabled = machine.root / "etc/systemd/system/multi-user.target.wants/nacre.service"
-        machine.run(*rpm, "-U", f"/tmp/{second.name}")
+        check(HINT not in machine.run(*rpm, "-U", f"/tmp/{second.name}"), "an upgrade repeats no hint")
         check_equal(machine.run("rpm", "-q", "--queryformat", "%{VERSION}", "nacre"), VERSIONS[1], "version")
         check(enabled.is_symlink(), "the service still starts at boot")
         machine.check_data("after the upgrade")
 
-        (machine.root / "usr/bin/nacre").write_text("#!/bin/sh\necho nacre 0.2.0\n")
+        (machine.root / "usr/bin/nacre").write_text(reporting("0.2.0"))
         replace = (*rpm, "-U", "--replacepkgs", f"/tmp/{second.name}")
         check_refused(machine, *replace)
         check_equal(machine.run("nacre", "--version"), "nacre 0.2.0\n", "the program after a refused upgrade")
-        machine.open_to_others()
-        check(NO_VALUE not in machine.run(*replace), "an upgrade with a value")
-        machine.check_data("after the upgrade from 0.2.0")
+        for version in ("0.3.0", "0.10.0", "1.0.0"):
+            (machine.root / "usr/bin/nacre").write_text(reporting(version))
+            machine.run(*replace)
+            machine.check_data(f"after the upgrade from {version}")
 
         machine.run(*rpm, "-e", "nacre")
         check(not (machine.root / "usr/bin/nacre").exists() and not enabled.is_symlink(), "the service is removed")
@@ -133,7 +137,8 @@ def test_archive(run):
         machine.prefix = "usr/local"
         for number, archive in enumerate(files(run, "*.tar.gz")):
             copy = shutil.copy(archive, machine.root)
-            check(NO_VALUE in machine.run("sh", "-ec", "\n".join(commands)), "the missing value is reported")
+            output = machine.run("sh", "-ec", "\n".join(commands))
+            check_equal(HINT in output, number == 0, f"whether there is a hint in {output!r}")
             os.unlink(copy)
             if number == 0:
                 check_plain_service(machine)
@@ -161,7 +166,6 @@ def test_packages_replace_each_other(run):
             machine.install(released)
             machine.store_data()
             machine.stop()
-            machine.open_to_others()
             for package in packages:
                 machine.install(package)
                 machine.run("dpkg", "--purge", "nacre" if package == static else "nacre-static")
@@ -170,22 +174,23 @@ def test_packages_replace_each_other(run):
                       "the service still starts at boot")
 
 
+def test_the_deb_does_not_replace_a_release_before_0_3_0(run):
+    static = files(run, "*.deb")[1]
+    with debian(run, "bookworm", "--include=systemd") as machine:
+        machine.install(stub_deb(run, "nacre-static", "0.2.0"))
+        shutil.copy(static, machine.root / "tmp")
+        check_refused(machine, "apt-get", "install", "-y", "--no-install-recommends", f"/tmp/{static.name}")
+        check_equal(machine.run("nacre", "--version"), "nacre 0.2.0\n", "the program after a refused upgrade")
+        machine.install(stub_deb(run, "nacre-static", "0.3.0"))
+        machine.install(static)
+        machine.store_data()
+        machine.stop()
+
+
 def test_a_replaced_package_cannot_purge_the_data(run):
-    """Packages before 0.2.0 always delete the data, as this stub does."""
-    stub = run.new_folder("stub")
-    (stub / "DEBIAN").mkdir()
-    (stub / "DEBIAN/control").write_text(
-        "Package: nacre\nVersion: 0.1.0\nArchitecture: all\nMaintainer: nacre\nDescription: a stub\n")
-    (stub / "DEBIAN/postrm").write_text(f'#!/bin/sh\n[ "$1" != purge ] || rm -rf /{DATA}\n')
-    for path in (stub, stub / "DEBIAN", stub / "DEBIAN/postrm"):
-        path.chmod(0o755)
-    execute("dpkg-deb", "--build", stub, run.folder / "stub.deb")
+    """Packages before 0.2.0 always delete the data, as this stub does. It has a version that may be replaced."""
     with debian(run, "bookworm") as machine:
-        machine.install(run.folder / "stub.deb")
-        # Without a value, the new package refuses to replace it.
-        settings = machine.root / "etc/systemd/system/nacre.service.d"
-        settings.mkdir(parents=True)
-        (settings / "auth.conf").write_text("[Service]\nEnvironment=NACOS_AUTH_ENABLE=false\n")
+        machine.install(stub_deb(run, "nacre", "0.3.0", f'[ "$1" != purge ] || rm -rf /{DATA}'))
         machine.install(files(run, "*.deb")[1])
         machine.store_data()
         machine.stop()
