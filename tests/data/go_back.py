@@ -59,7 +59,7 @@ def go_back(site, what):
     check_snapshot_loads(site.run.options, copy)
     site.start(site.run.options.previous)
     await_answers(site, wanted, f"the answers of the previous release {what}")
-    publish(site, "after-going-back", what)
+    publish(site, "after-going-back", what, namespace="back-configs")  # old data may require a review in others
     site.stop()
     return copy
 
