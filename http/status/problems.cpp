@@ -275,7 +275,7 @@ private:
     if (auto own = own_build(); !x.release.empty() && !own.matches(parse_build_name(x.release)))
       warning("mixed-releases", x.address,
               "it has the version " + x.release + ", this node " + own.text(),
-              "finish the upgrade: new features wait for it");
+              "finish the upgrade or the rollback");
     auto peer = cluster.peers.find(x.address);
     if (!peer)
       return;
