@@ -109,7 +109,7 @@ def test_rpm(run):
         check_plain_service(machine)
         machine.run("systemctl", "enable", "nacre")
         enabled = machine.root / "etc/systemd/system/multi-user.target.wants/nacre.service"
-        check(HINT not in machine.run(*rpm, "-U", f"/tmp/{second.name}"), "an upgrade repeats no hint")
+        machine.run(*rpm, "-U", f"/tmp/{second.name}")
         check_equal(machine.run("rpm", "-q", "--queryformat", "%{VERSION}", "nacre"), VERSIONS[1], "version")
         check(enabled.is_symlink(), "the service still starts at boot")
         machine.check_data("after the upgrade")
@@ -138,7 +138,7 @@ def test_archive(run):
         for number, archive in enumerate(files(run, "*.tar.gz")):
             copy = shutil.copy(archive, machine.root)
             output = machine.run("sh", "-ec", "\n".join(commands))
-            check_equal(HINT in output, number == 0, f"whether there is a hint in {output!r}")
+            check(HINT in output, f"no hint in {output!r}")
             os.unlink(copy)
             if number == 0:
                 check_plain_service(machine)
