@@ -10,6 +10,7 @@ from tests.harness.nodes import AUTH_ON
 from tests.harness.users import create_admin
 from tests.system.imports.sql_files import HASH
 from tests.system.logins.provider import TRUSTED_NAMES, Provider
+from tests.system.overrides.shop import SHORT_EXPIRY
 
 AUTH, USERS, ROLES = "/nacos/v3/auth", "/nacre/admin/users", "/nacre/admin/roles"
 READ, WRITE = {"resource": "test:*:*", "action": "r"}, {"resource": "*:*:*", "action": "rw"}
@@ -34,7 +35,7 @@ def the_first_administrator(site):
     site.helpers.callback(site.provider.stop)
     # The removal of a bridge only ends logins if Nacos may know a key.
     shared_key = f"nacre.auth.previous-token-secret-key={base64.b64encode(secrets.token_bytes(32)).decode()}"
-    site.settings += [AUTH_ON, *site.provider.settings(), TRUSTED_NAMES, shared_key]
+    site.settings += [AUTH_ON, *site.provider.settings(), TRUSTED_NAMES, shared_key, *SHORT_EXPIRY]
     site.start(site.run.nacre)
     create_admin(site.node)
 

@@ -30,7 +30,8 @@ def start_rollout(site, data_id):
     return key | {"id": site.ask("POST", ROLLOUTS, **key, content="v: 2")["id"]}
 
 
-@row("change_config/publish", "change_config/add_part", "change_config/set_details", "change_config/remove")
+@row("change_config/publish", "change_config/add_part", "change_config/set_details", "change_config/remove",
+     "configs::publish::condition::none", "configs::publish::condition::same_md5")
 def configurations(site):
     key = publish(site, "kept.yaml", type="yaml", desc="first", appName="shop")
     publish(site, "kept.yaml", "v: 2")

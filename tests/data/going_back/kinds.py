@@ -1,7 +1,8 @@
 """The kinds of changes in the replicated log.
 
 A kind is a path through the variants of `replicated::command`, such as `change_review/submit/publish`. It counts
-again if a condition or a number of rules gives it another result."""
+again if a condition or a number of rules gives it another result. Each enumerator of an enum in an entry is a kind too,
+such as `override_part::mode::pinned`."""
 
 import re
 
@@ -42,10 +43,12 @@ def kinds_of(request):
     reader = Reader(request)
     rules = reader.number(1)
     paths = {"/".join(x) for x in reader.alternatives(type_named("replicated::request"))}
+    enumerators = {x for x in paths if "::" in x}
+    paths -= enumerators
     has_condition = not reader.is_at_end() and reader.text()
     check(reader.is_at_end(), f"an entry with {paths} is longer than its type")
     # A condition always has the newest rules, so it doesn't show that the sender asks for them where it must.
     mark = "if_version" if has_condition else ENDS_ROLLOUT if ENDS_ROLLOUT.encode() in request else f"rules {rules}"
     # Changes of roles have no form with the default rules.
     is_plain = rules not in RULES or "change_role" in paths
-    return {*(f"{x} {mark}" for x in paths), *(paths if is_plain else ())}
+    return {*(f"{x} {mark}" for x in paths), *(paths if is_plain else ()), *enumerators}

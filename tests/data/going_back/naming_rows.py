@@ -1,8 +1,11 @@
 """Namespaces, switches, services, persistent instances and overrides."""
 
+from tests.data.going_back.access_rows import PASSWORD, USERS, WRITE
 from tests.data.going_back.row import row
+from tests.harness import grpc_wire
 from tests.harness.checks import wait_for
 from tests.harness.nodes import INSTANCE
+from tests.harness.sdk import Sdk
 
 NAMESPACE, OVERRIDES = "/nacos/v3/console/core/namespace", "/nacre/admin/overrides"
 SERVICE, CLUSTER, INSTANCE_V3 = (f"/nacos/v3/admin/ns/{x}" for x in ("service", "cluster", "instance"))
@@ -68,6 +71,16 @@ def services_with_conditions(site):
     site.send_if(version, "DELETE", SERVICE, serviceName="back-seen")
 
 
+@row(*(f"health_checker::kind::{x}" for x in ("tcp", "http", "mysql", "none")),
+     "selector::kind::none", "selector::kind::label")
+def health_checks_and_selectors(site):
+    site.send("POST", SERVICE, serviceName="back-checked")
+    for kind in ("TCP", "HTTP", "MYSQL", "NONE"):
+        site.send("PUT", CLUSTER, **health_check("back-checked", kind) | {"clusterName": kind})
+    site.send("PUT", SERVICE, serviceName="back-checked", protectThreshold=0,
+              selector={"type": "label", "expression": "CONSUMER.label.zone = PROVIDER.label.zone"})
+
+
 @row("put_instance", "set_health", "remove_instance")
 def instances(site):
     first = register(site, "back-instances")
@@ -84,7 +97,22 @@ def instances_with_conditions(site):
     site.send_if(version, "DELETE", INSTANCE_V3, **new)
 
 
-@row("put_overrides")
+@row(*(f"id_generator::{x}" for x in ("none", "simple", "snowflake", "given")))
+def ids_of_instances(site):
+    first = register(site, "back-ids", count=1)
+    site.send("POST", INSTANCE_V3, **first | {"ip": "10.9.0.2"})
+    site.send("POST", INSTANCE, **first | {"ip": "10.9.0.3"}, metadata={"preserved.instance.id.generator": "snowflake"})
+    # Only calls over gRPC can choose an id.
+    site.send("POST", USERS, username="provider", password=PASSWORD, grant=[WRITE])
+    client = Sdk(site.node, site.node.await_login("provider", PASSWORD))
+    request = grpc_wire.registration("back-ids", "10.9.0.4")
+    request["instance"].update(ephemeral=False, instanceId="chosen")
+    client.call("PersistentInstanceRequest", request)
+    client.close()
+
+
+@row("put_overrides", *(f"override_change::kind::{x}" for x in (
+    "replace", "add_metadata", "remove_metadata", "set_weight", "set_enabled", "set_metadata")))
 def overrides_through_calls_of_nacos(site):
     first = register(site, "back-edited")
     batch = {"serviceName": "back-edited", "consistencyType": "persist"}
@@ -101,7 +129,8 @@ def an_override_of_nacos_with_a_condition(site):
     site.send_if("none", "PUT", INSTANCE_V3, **register(site, "back-seen-edited"), weight=4)
 
 
-@row("change_parts")
+@row("change_parts", "override_part::mode::own",
+     *(f"override_part::kind::{x}" for x in ("offline", "weight", "metadata")))
 def parts_of_overrides(site):
     register(site, "back-parts")
     first = {"service": "back-parts", "instance": "10.9.0.1:80"}
@@ -119,6 +148,56 @@ def a_part_with_a_condition(site):
     site.send("PUT", OVERRIDES, **first, weight=2)
     [part] = wait_for(lambda: parts_of(site, "back-seen-parts"), "the override is listed")
     site.send_if(part["version"], "PUT", OVERRIDES, **first, weight=3)
+
+
+@row("override_part::kind::online")
+def a_part_enables_an_instance(site):
+    site.send("POST", INSTANCE, **register(site, "back-enabled"), enabled=False)
+    wait_for(lambda: len(site.get(f"{INSTANCE}/list", serviceName="back-enabled")["hosts"]) == 2, "it is disabled")
+    site.send("PUT", OVERRIDES, service="back-enabled", instance="10.9.0.1:80", enabled=True)
+
+
+@row("put_overrides", "change_parts")
+def calls_of_nacos_change_an_override_with_parts(site):
+    first = register(site, "back-mixed")
+    for reason in ("disk", "network"):
+        site.send("PUT", OVERRIDES, service="back-mixed", instance="10.9.0.1:80", enabled=False, weight=2,
+                  reason=reason)
+    for field in ({"weight": 3}, {"metadata": {"zone": "moved"}}, {"enabled": False}, {"enabled": True}):
+        site.send("PUT", f"{INSTANCE_V3}/partial", **first, **field)
+    for method in ("PUT", "DELETE"):
+        site.send(method, f"{INSTANCE}/metadata/batch", serviceName="back-mixed", consistencyType="persist",
+                  metadata={"gone": "1"})
+    site.send("PUT", INSTANCE, **first, weight=4)
+
+
+@row("override_part::mode::pinned")
+def parts_change_an_override_of_nacos(site):
+    site.send("PUT", INSTANCE, **register(site, "back-pinned"), weight=4, metadata={"zone": "moved"})
+    wait_for(lambda: parts_of(site, "back-pinned"), "the override is listed")
+    site.send("PUT", OVERRIDES, service="back-pinned", instance="10.9.0.1:80", enabled=False, weight=2, reason="disk")
+
+
+@row("override_part::mode::releasing")
+def addresses_are_released(site):
+    for service, span in (("back-releasing", "1h"), ("back-released", "1s")):
+        register(site, service)
+        first = {"service": service, "instance": "10.9.0.1:80"}
+        site.send("PUT", OVERRIDES, **first, weight=2)
+        site.send("PUT", OVERRIDES, **first, enabled=False, release=True, **{"for": span})
+    site.await_logged("expire_overrides")
+
+
+@row("override_part::mode::outlived")
+def a_part_outlives_its_instance(site):
+    first = register(site, "back-outlived")
+    site.send("PUT", OVERRIDES, service="back-outlived", instance="10.9.0.1:80", enabled=False)
+    site.send("DELETE", INSTANCE, **first)
+    site.await_logged("override_part::mode::outlived")
+    # While the instance is away, the list of overrides shows a time that each start of a node changes.
+    site.send("POST", INSTANCE, **first)
+    wait_for(lambda: site.get(OVERRIDES, service="back-outlived")["overrides"][0]["holdsUntil"] is None,
+             "the instance is back")
 
 
 @row("expire_overrides")

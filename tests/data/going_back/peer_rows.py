@@ -20,7 +20,8 @@ def set_home(site, group, home):
 
 
 @row(*(f"change_bridge/{x}" for x in ("put_link", "note_synced", "note_users", "note_finished", "pause_link",
-                                      "remove_link rules 3")), "put_limited_overrides")
+                                      "remove_link rules 3")),
+     "put_limited_overrides", "configs::publish::condition::is_new")
 def a_bridge(site):
     with site.peer("nacos") as nacos:
         nacos.publish("moved.yaml", "v: 1", "MOVED")

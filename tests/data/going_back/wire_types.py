@@ -22,6 +22,8 @@ class Type(typing.NamedTuple):
     # Of a variant: its alternatives by name. Otherwise: the types that it contains, with empty names.
     parts: tuple = ()
     size: int = 0
+    # Of a number that is an enum: its qualified enumerators, by value.
+    enumerators: tuple = ()
 
 
 def blocks_of(text):
@@ -55,7 +57,7 @@ class Headers:
     """What they declare, by qualified name."""
 
     def __init__(self):
-        self.aliases, self.structs, self.fields = {}, {}, {}
+        self.aliases, self.enums, self.structs, self.fields = {}, {}, {}, {}
         for file in sorted((ROOT / "protocol").rglob("*.hpp")):
             code = re.sub(r"""//.*|^#.*|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])'""", "", file.read_text(), flags=re.M)
             self.scan(" ".join(code.split()), "")
@@ -70,6 +72,7 @@ class Headers:
                 self.scan(body, f"{scope}::{found[1]}")
             elif found := re.fullmatch(r"enum class (\w+) : (\S+)", head):
                 self.aliases[f"{scope}::{found[1]}"] = found[2]
+                self.enums[f"{scope}::{found[1]}"] = body
             elif found := re.fullmatch(r"struct (\w+)(?: : ([\w:]+))?", head):
                 self.structs[f"{scope}::{found[1]}"] = self.scan(body, f"{scope}::{found[1]}"), found[2]
             elif tied and head.endswith(" fields()"):
@@ -104,6 +107,10 @@ class Headers:
             form = {"pair": "struct", "optional": "optional"}.get(found[1], "list")
             return Type(form, tuple(("", self.type(x, scope)) for x in names))
         name = self.qualified(text, scope)
+        if name in self.enums:
+            check("=" not in self.enums[name], f"{name} has explicit values, which wire_types.py can't read")
+            names = (f"{name.removeprefix('::nacre::')}::{x}" for x in re.findall(r"\w+", self.enums[name]))
+            return self.type(self.aliases[name])._replace(enumerators=tuple(names))
         if name in self.aliases:
             return self.type(self.aliases[name], name.rpartition("::")[0])
         check(name in self.fields, f"{name} has no fields()")
@@ -116,7 +123,9 @@ def type_named(name):
 
 
 def alternatives_of(type_, outer=()):
-    """Yields each alternative of each variant in this type, after the alternatives that contain it."""
+    """Yields each alternative of each variant in this type, after the alternatives that contain it.
+    An enumerator is a path of its own, wherever it occurs."""
+    yield from ((x,) for x in type_.enumerators)
     for name, part in type_.parts:
         path = (*outer, name) if name else outer
         if name:
@@ -141,7 +150,9 @@ class Reader(io.BytesIO):
 
     def alternatives(self, type_, outer=()):
         """Reads a value. Yields the alternatives that it has, like `alternatives_of`."""
-        if type_.form == "number":
+        if type_.enumerators:
+            yield (type_.enumerators[self.number(type_.size)],)
+        elif type_.form == "number":
             self.take(type_.size)
         elif type_.form == "text":
             self.text()
