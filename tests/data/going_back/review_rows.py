@@ -73,6 +73,7 @@ def scheduled_drafts_and_drafts_of_only_details(site):
     now, later, other = reviewed(site, "scheduled", "now.yaml", "later.yaml", "other.yaml")
     approve(site, submit(site, now, content="v: 1", desc="second"))
     approve(site, submit(site, later, content="v: 1", desc="second"), publishIn="1s")
+    site.await_logged("change_review/publish_due rules 3")  # states with a scheduled draft are only compared roughly
     approve(site, submit(site, other, content="v: 2"), publishIn="1s")
 
 

@@ -45,11 +45,12 @@ def check_same_bytes(ours, theirs, what):
     check(ours == theirs, f"{what} differs at byte {at}:\n  this build {ours[around]}\n  previous   {theirs[around]}")
 
 
-def check_same_state(options, file, what):
+def check_same_state(options, file, what, needs_bytes=False):
     with tempfile.TemporaryDirectory(dir=file.parent.parent) as folder:
         ours, theirs = (restore(x, file, folder) for x in (options.nacre, options.previous))
         check(history_in(ours.file) == history_in(theirs.file), f"the contents or the history differ {what}")
         if ours.had_scheduled_drafts:
+            check(not needs_bytes, f"a scheduled draft prevents the comparison of the bytes {what}")
             shown = [json.loads(output_of(x, "store", "show", file, folder=folder))
                      for x in (options.nacre, options.previous)]
             return check(contains(*shown), f"nacre store show differs {what}: {shown}")
@@ -72,7 +73,9 @@ def check_each_entry(options, file):
         with tempfile.TemporaryDirectory(dir=file.parent.parent) as folder:
             copy = pathlib.Path(shutil.copy(file, folder))
             cut_after(copy, index)
-            check_same_state(options, copy, f"after entry {index} {sorted(kinds_of(request))}")
+            kinds = sorted(kinds_of(request))
+            check_same_state(options, copy, f"after entry {index} {kinds}",
+                             needs_bytes=any(x.startswith("change_review/publish_due") for x in kinds))
 
     requests = requests_in(file)
     check(requests, "the log is empty")
