@@ -182,6 +182,7 @@ add_program(upgrade_inspector system.inspector.inspector_test upgrade TIMEOUT 36
 add_program(upgrade_unreached system.cluster.unreached_test upgrade TIMEOUT 3600)
 add_program(upgrade_changes system.changes.changes_test upgrade TIMEOUT 3600 OPTIONS --upgrade)
 add_program(upgrade_overrides system.overrides.overrides_test upgrade TIMEOUT 3600 OPTIONS --upgrade)
+add_program(upgrade_bridge system.bridge.older_node_test upgrade TIMEOUT 3600)
 add_program(go_back data.go_back upgrade TIMEOUT 3600)
 
 # --- peers ---
