@@ -317,7 +317,7 @@ TEST_CASE("a snapshot keeps ended logins and the parts of overrides") {
   CHECK(s.ask(change_access{access::remove_user{"ldap:ann"}}).done.ok());
   auto loaded = replicated_state::load(s.state.save());
   CHECK(loaded.access().tokens_from_s.contains("ldap:ann"));
-  auto overrides = std::get<overrides_changed>(loaded.everything().front()).overrides;
+  auto overrides = std::get<overrides_changed>(loaded.everything().front()).now;
   CHECK(parts_of(override_in(overrides, "a:1:D")).size() == 2);
 }
 
