@@ -124,7 +124,7 @@ void remove_user(call& c) {
     c.out << "logins ended: " << name << '\n';
   else if (is_outside_person(c["USER"]))
     std::cerr << "warning: the user's tokens stay valid. Ending them needs this kind of company "
-                 "login"
+                 "login, and in 0.3.0 also that all listed members have started"
               << std::endl;
   if (auto others = others_with_role(c.node(), c["USER"]); existed && !others.empty())
     c.out << "the role " << name << " stays, because others have it: " << name_list(others) << '\n';
