@@ -9,7 +9,7 @@ import shutil
 from tests.data.folders import DATA, contains, stored_folders, unpack
 from tests.data.going_back import table
 from tests.data.going_back.answers import answers_of
-from tests.data.going_back.config_rows import CONFIG, publish
+from tests.data.going_back.config_rows import publish
 from tests.data.going_back.kinds import kinds_of
 from tests.data.going_back.site import Site
 from tests.data.going_back.states import check_each_entry, check_same_state, check_snapshot_loads
@@ -18,9 +18,9 @@ from tests.harness.cases import add_names, run_cases
 from tests.harness.checks import Failed, check, check_equal, wait_for
 from tests.harness.program import main
 from tests.harness.releases import add_previous, install_previous
+from tests.harness.snapshots import write_snapshots
 
 AT_A_TIME = 3
-FILLER_BYTES = 250_000
 
 
 def play(site, rows):
@@ -65,17 +65,9 @@ def go_back(site, what):
 
 
 def go_back_from_a_snapshot(site):
-    """Nodes only write a snapshot when their log is long."""
     site.start(site.run.nacre)
     last = site.last_index()
-    filler = publish(site, "filler")
-
-    def fill():
-        """A publish with another MD5 gets into the log, and changes nothing."""
-        site.send("POST", CONFIG, **filler, content="x" * FILLER_BYTES, headers={"casMd5": "0" * 32}, status=None)
-        return site.has_snapshots_of(last)
-
-    wait_for(fill, "all nodes have a snapshot")
+    write_snapshots(site.nodes, as_administrator=True)
     check(snapshot_in(go_back(site, "from a snapshot"))[0] >= last, "the stored snapshot lacks changes of the rows")
 
 

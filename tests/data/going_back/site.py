@@ -82,9 +82,6 @@ class Site:
     def last_index(self):
         return self.get(STORE)["lastIndex"]
 
-    def has_snapshots_of(self, index):
-        return all(json.loads(send(x, "GET", STORE).body)["firstIndex"] > index for x in self.nodes)
-
     def logged(self):
         """The kinds that the stored log has got since the start of the row."""
         copy = self.node.folder / "copy.db"
