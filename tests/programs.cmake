@@ -2,7 +2,7 @@
 if(EXISTS ${CMAKE_SOURCE_DIR}/build/python/installed) # by scripts/build, with requirements.txt
   set(Python3_EXECUTABLE ${CMAKE_SOURCE_DIR}/build/python/bin/python3)
 endif()
-find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
+find_package(Python3 3.15 REQUIRED COMPONENTS Interpreter)
 
 # Nodes without optimisation or in an emulator get more time before they count as hanging.
 set(slowness 1)
@@ -26,7 +26,7 @@ function(add_program name module stage)
   endif()
   math(EXPR test_TIMEOUT "${test_TIMEOUT} * ${slowness}")
   set_tests_properties(${name} PROPERTIES LABELS "${stage}" TIMEOUT ${test_TIMEOUT} RUN_SERIAL ${test_ALONE}
-                                          SKIP_RETURN_CODE 77 ENVIRONMENT "SLOWNESS=${slowness};PYTHONUTF8=1")
+                                          SKIP_RETURN_CODE 77 ENVIRONMENT "SLOWNESS=${slowness}")
 endfunction()
 
 # --- process ---

@@ -17,7 +17,7 @@ from tests.harness.linux import system_call
 
 MIB = 1024 * 1024
 BLOCK_BYTES = 4096
-CLONE_NEWNS, MS_REC, MS_PRIVATE, MNT_DETACH = 0x20000, 0x4000, 0x40000, 2
+MS_REC, MS_PRIVATE, MNT_DETACH = 0x4000, 0x40000, 2
 FIFREEZE, FITHAW = 0xC0045877, 0xC0045878
 EXT4_IOC_SHUTDOWN, EXT4_GOING_FLAGS_NOLOGFLUSH = 0x8004587D, 2
 
@@ -129,7 +129,7 @@ class Disks:
 
     def __enter__(self):
         try:
-            system_call("unshare", CLONE_NEWNS)
+            system_call("unshare", os.CLONE_NEWNS)
             system_call("mount", None, b"/", None, MS_REC | MS_PRIVATE, None)
             self.add(self.folder / "trial", 16 * MIB).remove()
         except (Unavailable, OSError) as error:

@@ -95,7 +95,7 @@ class FairClock:
                 if task.done():
                     return task.result()
                 left = seconds - self.measured_since(began)
-            raise asyncio.TimeoutError
+            raise TimeoutError
         finally:
             task.cancel()
 

@@ -9,7 +9,6 @@ import struct
 
 from tests.harness.checks import Unavailable
 
-CLONE_NEWUSER, CLONE_NEWNET, CLONE_NEWUTS = 0x10000000, 0x40000000, 0x04000000
 PR_SET_PDEATHSIG, PR_SET_CHILD_SUBREAPER = 1, 36
 SIOCSIFFLAGS, IFF_UP = 0x8914, 0x1
 PTRACE_DETACH, PTRACE_SEIZE, PTRACE_INTERRUPT, WAIT_FOR_THREADS = 17, 0x4206, 0x4207, 0x40000000
@@ -76,7 +75,7 @@ def try_in_a_child(action):
 
 def enter_a_new_network(as_root):
     uid, gid = os.geteuid(), os.getegid()
-    system_call("unshare", CLONE_NEWNET | (CLONE_NEWUSER if uid else 0))
+    system_call("unshare", os.CLONE_NEWNET | (os.CLONE_NEWUSER if uid else 0))
     if uid:
         write_text("/proc/self/setgroups", "deny")
         write_text("/proc/self/uid_map", f"{0 if as_root else uid} {uid} 1")

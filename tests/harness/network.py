@@ -14,14 +14,7 @@ import subprocess
 import time
 
 from tests.harness.checks import Unavailable
-from tests.harness.linux import (
-    CLONE_NEWNET,
-    CLONE_NEWUTS,
-    PR_SET_PDEATHSIG,
-    leave_the_machines_network,
-    system_call,
-    write_text,
-)
+from tests.harness.linux import PR_SET_PDEATHSIG, leave_the_machines_network, system_call, write_text
 
 TUNSETIFF, IFF_TUN, IFF_NO_PI = 0x400454CA, 0x0001, 0x1000
 ROUTER = "10.231.0.254"
@@ -43,7 +36,7 @@ def become_a_host():
         print(f"the test shares the machine's network: {reason}")
         return
     # The machine's name may lead to an address that doesn't exist here.
-    system_call("unshare", CLONE_NEWUTS)
+    system_call("unshare", os.CLONE_NEWUTS)
     socket.sethostname("localhost")
     Network.ip("link", "add", "eth0", "type", "veth", "peer", "name", "unused")
     Network.ip("address", "add", f"{ROUTER}/32", "dev", "eth0")
@@ -59,7 +52,7 @@ class Host:
     def __init__(self, number, router, address=None):
         self.address = address or f"10.231.0.{number}"
         self.device = f"n{number}"
-        system_call("unshare", CLONE_NEWNET)
+        system_call("unshare", os.CLONE_NEWNET)
         self.namespace = own_namespace()
         system_call("setns", router, 0)
 
@@ -71,7 +64,7 @@ class Host:
     def enter_as(self, name):
         """The same, with a host name."""
         self.enter()
-        system_call("unshare", CLONE_NEWUTS)
+        system_call("unshare", os.CLONE_NEWUTS)
         socket.sethostname(name)
 
     def socket(self, *kind):

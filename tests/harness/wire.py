@@ -45,7 +45,7 @@ async def in_time(start):
         began = time.monotonic()
         try:
             return await asyncio.wait_for(start(), LIMIT_S)
-        except asyncio.TimeoutError:
+        except TimeoutError:
             if time.monotonic() - began < LIMIT_S + 1:
                 raise
 
@@ -73,7 +73,7 @@ async def receive(sock):
     while True:
         try:
             part = await in_time(lambda: loop.sock_recv(sock, 262144))
-        except asyncio.TimeoutError:
+        except TimeoutError:
             return Received(bytes(data), "silent")
         except OSError:
             return Received(bytes(data), "reset")

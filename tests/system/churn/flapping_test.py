@@ -74,7 +74,7 @@ class Churn:
         """Whether the test still goes on after a while."""
         try:
             await asyncio.wait_for(self.stopping.wait(), seconds)
-        except asyncio.TimeoutError:
+        except TimeoutError:
             return True
         return False
 
@@ -94,7 +94,7 @@ class Churn:
             ip = "10." + ".".join(str(self.lives >> shift & 255) for shift in (16, 8, 0))
             try:
                 await self.live_once(ip, self.lives % SERVICES)
-            except (CallFailed, OSError, asyncio.TimeoutError) as error:
+            except (CallFailed, OSError) as error:
                 self.complain(f"life of {ip}: {error!r}")
                 self.gone[ip] = time.monotonic(), self.ticks
 

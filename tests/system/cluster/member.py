@@ -15,7 +15,7 @@ from tests.harness.processes import memory_kib
 PORT = 8848
 PATIENCE_S = 3.0  # of SDKs
 IDLE_MAX = 64
-FAILURES = (OSError, EOFError, asyncio.TimeoutError, CallFailed)
+FAILURES = (OSError, EOFError, CallFailed)
 FAILED_INSIDE = re.compile(r"(handler|actor|service|node|accept)-failed")
 
 

@@ -6,7 +6,6 @@ import os
 from tests.harness.checks import Unavailable
 from tests.harness.linux import system_call
 
-CLONE_NEWNS = 0x00020000
 MS_BIND, MS_REC, MS_PRIVATE = 0x1000, 0x4000, 0x40000
 SIZE = 4096
 
@@ -15,7 +14,7 @@ def replace_files(files):
     """This program and the processes it starts see other files at these paths. Must be called before
     it has any other thread."""
     try:
-        system_call("unshare", CLONE_NEWNS)
+        system_call("unshare", os.CLONE_NEWNS)
         system_call("mount", None, b"/", None, MS_REC | MS_PRIVATE, None)
         for there, here in files.items():
             system_call("mount", bytes(here), there.encode(), None, MS_BIND, None)

@@ -23,7 +23,7 @@ class Sdk:
         while True:
             try:
                 await self.use_node()
-            except (OSError, CallFailed, asyncio.TimeoutError):
+            except (OSError, CallFailed):
                 await asyncio.sleep(1)
 
     async def use_node(self):
@@ -40,7 +40,7 @@ class Sdk:
                 await self.listen(x)
                 try:
                     await asyncio.wait_for(self.news.wait(), HEALTH_CHECK_S)
-                except asyncio.TimeoutError:
+                except TimeoutError:
                     await x.call("HealthCheckRequest", {})
         finally:
             x.close()

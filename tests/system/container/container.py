@@ -7,9 +7,8 @@ import shutil
 import socket
 import subprocess
 
-from tests.harness.linux import CLONE_NEWUTS, system_call
+from tests.harness.linux import system_call
 
-CLONE_NEWNS = 0x00020000
 MS_READ_ONLY, MS_REMOUNT = 0x1, 0x20
 MS_BIND, MS_REC, MS_PRIVATE = 0x1000, 0x4000, 0x40000
 # A mount must keep the restrictions of the file system that it shows.
@@ -73,7 +72,7 @@ class Container:
 
     def enter(self):
         self.host.enter()
-        system_call("unshare", CLONE_NEWNS | CLONE_NEWUTS)
+        system_call("unshare", os.CLONE_NEWNS | os.CLONE_NEWUTS)
         system_call("mount", None, b"/", None, MS_REC | MS_PRIVATE, None)
         socket.sethostname(self.name.split(".")[0])
         bind(self.program, self.home / "bin/nacre")
@@ -122,7 +121,7 @@ class Container:
 
         def join():
             self.host.enter()
-            system_call("setns", mounts, CLONE_NEWNS)
+            system_call("setns", mounts, os.CLONE_NEWNS)
             self.become_user()
 
         try:

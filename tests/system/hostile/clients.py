@@ -85,7 +85,7 @@ async def polite(port):
     await loop.sock_sendall(sock, data[: -len(body)])
     try:
         told = await in_time(lambda: loop.sock_recv(sock, 1000))
-    except asyncio.TimeoutError:
+    except TimeoutError:
         yield "100-continue", "the client waits for ever"
         return
     yield "100-continue", None if told.startswith(b"HTTP/1.1 100 ") else f"{told[:80]}"
@@ -168,5 +168,5 @@ async def wait_for_push(sock):
             packet = await in_time(lambda: loop.sock_recv(sock, 65536))
             if b"127.0.0.7" in packet:
                 return None
-    except asyncio.TimeoutError:
+    except TimeoutError:
         return "no push came"

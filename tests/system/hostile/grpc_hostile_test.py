@@ -103,7 +103,7 @@ async def throw(port, data):
         await asyncio.wait_for(loop.sock_sendall(sock, data), 5)
         while await asyncio.wait_for(loop.sock_recv(sock, 262144), 0.05):
             pass
-    except (OSError, asyncio.TimeoutError):
+    except OSError:
         pass  # hung up or silent, both is fine
     finally:
         sock.close()
@@ -257,7 +257,7 @@ async def crowd(node, rng, verdicts, connects):
                 verdicts.note("connects and drops", None if good else f"{kind} {body}")
                 getattr(x, rng.choice(ways))()
                 x.close()
-            except (CallFailed, OSError, asyncio.TimeoutError) as error:
+            except (CallFailed, OSError) as error:
                 verdicts.note("connects and drops", f"{error!r}")
 
     await asyncio.gather(*(work() for _ in range(50)))

@@ -203,7 +203,7 @@ async def play(node, rng, verdicts):
     memory, files = node.memory_kib(), node.open_files()
     try:
         await attack(node, rng, verdicts)
-    except (OSError, asyncio.TimeoutError, Malformed):
+    except (OSError, Malformed):
         verdicts.note("attack", traceback.format_exc())
     verdicts.note("process lives", None if node.alive() else f"ended: {node.process.returncode}")
     if not node.alive():

@@ -3,6 +3,7 @@ a minute for a full disk, a wrong cluster secret, a killed node and a missing le
 the panels of the dashboard find data."""
 
 import contextlib
+import os
 import re
 
 from tests.harness import program
@@ -17,14 +18,14 @@ DISK_BYTES = 48 << 20
 MAY_BE_EMPTY = {"Failed requests", "Refused at a limit", "Members that are not up", "Certificates"}
 # Rates need several scrapes, and so do alerts that would fire without a reason.
 SCRAPES = 3
-CLONE_NEWNS, MS_REC, MS_PRIVATE, MNT_DETACH = 0x20000, 0x4000, 0x40000, 2
+MS_REC, MS_PRIVATE, MNT_DETACH = 0x4000, 0x40000, 2
 
 
 @contextlib.contextmanager
 def small_disk(folder):
     """Mounts a file system that only this program and its children see. An ordinary user may do that
     in the namespace of the test's own network."""
-    system_call("unshare", CLONE_NEWNS)
+    system_call("unshare", os.CLONE_NEWNS)
     system_call("mount", None, b"/", None, MS_REC | MS_PRIVATE, None)
     system_call("mount", b"nacre-test", bytes(folder), b"tmpfs", 0, f"size={DISK_BYTES}".encode())
     try:

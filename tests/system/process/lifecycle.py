@@ -47,7 +47,7 @@ def test_sigterm_finishes_what_runs(node):
         while not stop.is_set():
             try:
                 answers.append(node.request("GET", "/nacos/v1/ns/instance/list", serviceName="s"))
-            except (ConnectionError, socket.timeout):
+            except (ConnectionError, TimeoutError):
                 return  # the port is closed: nothing was accepted
 
     threads = [threading.Thread(target=ask) for _ in range(8)]
