@@ -2,11 +2,10 @@
 // The folder gets the pages, the files they load with hashes in their names, and licences.txt.
 import { build } from "esbuild";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { basename, dirname, join, relative, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
+import { basename, join, relative, resolve } from "node:path";
 import { viewerNotices } from "./licences/viewer.mjs";
 
-const here = dirname(fileURLToPath(import.meta.url));
+const here = import.meta.dirname;
 const folder = process.argv[2];
 if (!folder) {
   console.error("usage: node build.mjs FOLDER");

@@ -3,14 +3,12 @@ import { build } from "esbuild";
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import test from "node:test";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { pathToFileURL } from "node:url";
 
-const source = join(dirname(fileURLToPath(import.meta.url)), "../src");
+const source = join(import.meta.dirname, "../src");
 const folder = mkdtempSync(join(tmpdir(), "editor-"));
-// The texts of the pages read the language of the browser.
-globalThis.navigator ??= { language: "en" };
 globalThis.document ??= { documentElement: {} };
 // A browser that never complains about XML.
 globalThis.DOMParser ??= class {

@@ -1,13 +1,11 @@
 // Checks which addresses the steps of a rollout select.
 import { build } from "esbuild";
 import assert from "node:assert/strict";
+import { join } from "node:path";
 import test from "node:test";
-import { fileURLToPath } from "node:url";
 
 const { outputFiles } = await build({
-  entryPoints: [
-    fileURLToPath(new URL("../src/pages/configurations/rollout-steps.ts", import.meta.url)),
-  ],
+  entryPoints: [join(import.meta.dirname, "../src/pages/configurations/rollout-steps.ts")],
   bundle: true,
   format: "esm",
   write: false,

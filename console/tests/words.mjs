@@ -1,12 +1,12 @@
 // Checks that each text of the pages has a Chinese translation, and that no translation is unused.
 import { build } from "esbuild";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { tmpdir } from "node:os";
 import ts from "typescript";
 
-const source = join(dirname(fileURLToPath(import.meta.url)), "../src");
+const source = join(import.meta.dirname, "../src");
 /** Functions that translate, with the number of texts that they take at most. */
 const translators = { t: 1, phrase: 1, sentence: 1, plural: 1 };
 
