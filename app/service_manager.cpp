@@ -42,7 +42,7 @@ service_manager::service_manager()
   : socket_(variable("NOTIFY_SOCKET")), heartbeat_interval_(heartbeat_interval()) {}
 
 void service_manager::report(bool is_ready, std::string status) {
-  std::replace(status.begin(), status.end(), '\n', ' '); // the next line would be another field
+  std::ranges::replace(status, '\n', ' '); // the next line would be another field
   auto message = std::string(is_ready ? "READY=1" : more_time) + "\nSTATUS=" + status;
   auto now = clock::now();
   has_started_ = has_started_ || is_ready;

@@ -11,12 +11,12 @@ namespace {
 command_table by_subject(const command_table& table) {
   std::vector<std::string> subjects;
   for (auto& x : table)
-    if (std::find(subjects.begin(), subjects.end(), x.subject) == subjects.end())
+    if (std::ranges::find(subjects, x.subject) == subjects.end())
       subjects.push_back(x.subject);
   command_table result;
   for (auto& subject : subjects)
-    std::copy_if(table.begin(), table.end(), std::back_inserter(result),
-                 [&](auto& x) { return x.subject == subject; });
+    std::ranges::copy_if(table, std::back_inserter(result),
+                         [&](auto& x) { return x.subject == subject; });
   return result;
 }
 

@@ -40,7 +40,7 @@ std::string text_of(const json_value& x) { return std::string(x.string().value_o
 } // namespace
 
 const context& contexts::find(const std::string& name) const {
-  auto found = std::find_if(all.begin(), all.end(), [&](auto& x) { return x.name == name; });
+  auto found = std::ranges::find_if(all, [&](auto& x) { return x.name == name; });
   if (found == all.end())
     throw failure("there is no context " + in_quotes(name) + ", see nacre context list",
                   exit_status::not_found);

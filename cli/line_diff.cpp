@@ -122,7 +122,7 @@ std::string line_diff(std::string_view before, std::string_view after) {
     auto from = i - std::min(i, diff_context_lines);
     auto to = std::min(all.size(), i + diff_context_lines + 1);
     auto near = std::span(all).subspan(from, to - from);
-    bool is_shown = std::any_of(near.begin(), near.end(), [](auto& x) { return x.sign != ' '; });
+    bool is_shown = std::ranges::any_of(near, [](auto& x) { return x.sign != ' '; });
     if (is_shown && skips)
       text += "@ line " + std::to_string(line + 1) + '\n';
     if (is_shown)

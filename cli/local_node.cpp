@@ -101,7 +101,7 @@ fs::path data_folder_of(const http_address& node) {
 bool listens_as(const std::string& user, const http_address& node) {
   auto* account = getpwnam(user.c_str());
   auto sockets = listening_sockets(node);
-  return account && std::any_of(sockets.begin(), sockets.end(), [&](auto& x) {
+  return account && std::ranges::any_of(sockets, [&](auto& x) {
            return x.second == std::to_string(account->pw_uid);
          });
 }

@@ -32,7 +32,7 @@ void add_namespace(call& c) {
   if (id == "public")
     throw failure("the namespace public always exists");
   auto known = namespaces_in(c.node().get(list_path));
-  if (std::any_of(known.begin(), known.end(), [&](auto& x) { return x.id == id; }))
+  if (std::ranges::any_of(known, [&](auto& x) { return x.id == id; }))
     throw failure("the namespace " + printable(id) + " exists already");
   c.node().send("POST", change_path,
                 {{"customNamespaceId", id},
@@ -60,7 +60,7 @@ void remove_namespace(call& c) {
   json_answer versions(c.node().get("/nacre/admin/namespaces"));
   auto known = namespaces_in(c.node().get(list_path));
   auto content = content_of(c.node(), id);
-  if (std::none_of(known.begin(), known.end(), [&](auto& x) { return x.id == id; }))
+  if (std::ranges::none_of(known, [&](auto& x) { return x.id == id; }))
     throw failure(content.empty() ? no_namespace(id, known)
                                   : "nobody has created the namespace " + name
                                       + ", it exists as long as it contains something",

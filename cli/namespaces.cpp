@@ -42,7 +42,7 @@ void require_namespace(node_client& node, const std::string& id) {
   std::vector<created_namespace> known;
   try {
     known = namespaces_in(node.get("/v1/console/namespaces"));
-    bool is_created = std::any_of(known.begin(), known.end(), [&](auto& x) { return x.id == id; });
+    bool is_created = std::ranges::any_of(known, [&](auto& x) { return x.id == id; });
     if (is_created || !content_of(node, id).empty())
       return;
   } catch (const failure&) {

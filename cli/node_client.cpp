@@ -77,8 +77,7 @@ double error_code(const std::string& body) {
 /// A proxy also answers with 404, for any path that it doesn't know.
 bool reports_missing(std::string_view path, const http_answer& answer) {
   auto code = error_code(answer.body);
-  if (std::find(std::begin(codes_of_missing), std::end(codes_of_missing), code)
-      != std::end(codes_of_missing))
+  if (std::ranges::find(codes_of_missing, code) != std::end(codes_of_missing))
     return true;
   json_answer text(answer.body);
   bool is_own_error = text.root().size() == 1 && text.root()["error"].string();

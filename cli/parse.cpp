@@ -22,7 +22,7 @@ std::size_t first_word(const words& line) {
   while (at < line.size() && line[at].starts_with('-')) {
     auto name = line[at].substr(0, line[at].find('='));
     auto& all = common_options();
-    auto found = std::find_if(all.begin(), all.end(), [&](auto& x) {
+    auto found = std::ranges::find_if(all, [&](auto& x) {
       return !x.value.empty() && (x.long_name() == name || x.short_name() == name);
     });
     if (found == all.end())
@@ -33,7 +33,7 @@ std::size_t first_word(const words& line) {
 }
 
 std::size_t words_in(const std::string& name) {
-  return static_cast<std::size_t>(std::count(name.begin(), name.end(), ' ')) + 1;
+  return static_cast<std::size_t>(std::ranges::count(name, ' ')) + 1;
 }
 
 bool starts_with(const words& line, std::size_t at, const std::string& name) {
@@ -72,23 +72,22 @@ words after_node_options(words line) {
 /// Finds a command about this machine, such as `--data-dir x backup FILE`.
 const command* find_after_node_options(const command_table& table, const words& line) {
   auto rest = after_node_options(line);
-  auto found = std::find_if(table.begin(), table.end(), [&](auto& x) {
-    return x.on != machine::any && starts_with(rest, 0, x.name);
-  });
+  auto found = std::ranges::find_if(
+    table, [&](auto& x) { return x.on != machine::any && starts_with(rest, 0, x.name); });
   return found == table.end() ? nullptr : &*found;
 }
 
 /// Whether the command asks a running node. Otherwise, it works on this machine.
 bool asks_node(const command& what, const words& line) {
   return what.on == machine::any
-         || (what.on == machine::either && std::any_of(line.begin(), line.end(), [](auto& word) {
+         || (what.on == machine::either && std::ranges::any_of(line, [](auto& word) {
                auto name = word.substr(0, word.find('='));
                return name == "--server" || name == "--context";
              }));
 }
 
 void check_choice(const command& what, const option& x, const std::string& value) {
-  if (x.choices.empty() || std::find(x.choices.begin(), x.choices.end(), value) != x.choices.end())
+  if (x.choices.empty() || std::ranges::find(x.choices, value) != x.choices.end())
     return;
   auto known = join_list(x.choices, ", ");
   refuse(what, x.long_name() + " can't be " + in_quotes(value) + ", expected one of " + known);
@@ -126,7 +125,7 @@ words with_list(const command_table& table, words line) {
   auto at = first_word(line);
   bool is_alone = at < line.size() && (at + 1 == line.size() || line[at + 1].starts_with('-'));
   auto is = [&](const std::string& name) {
-    return std::any_of(table.begin(), table.end(), [&](auto& x) { return x.name == name; });
+    return std::ranges::any_of(table, [&](auto& x) { return x.name == name; });
   };
   if (is_alone && !is(line[at]) && is(line[at] + " list"))
     line.insert(line.begin() + static_cast<std::ptrdiff_t>(at) + 1, "list");
@@ -171,8 +170,8 @@ parsed parse(const command& what, const words& line) {
                                         : CLI::MultiOptionPolicy::TakeLast)
         ->delimiter(x.is_list ? ',' : '\0');
   };
-  std::for_each(all.begin(), all.end(), add);
-  std::reverse(rest.begin(), rest.end()); // CLI11 expects them in this order
+  std::ranges::for_each(all, add);
+  std::ranges::reverse(rest); // CLI11 expects them in this order
   try {
     app.parse(rest);
   } catch (const CLI::ArgumentMismatch& error) {
@@ -185,7 +184,7 @@ parsed parse(const command& what, const words& line) {
     if (auto found = result.values.find(x.long_name()); found != result.values.end())
       check_choice(what, x, found->second);
   rest = app.remaining();
-  auto name = std::find(rest.begin(), rest.end(), what.name.substr(0, what.name.find(' ')));
+  auto name = std::ranges::find(rest, what.name.substr(0, what.name.find(' ')));
   rest.erase(name, name + static_cast<std::ptrdiff_t>(words_in(what.name)));
   read_arguments(what, rest, result);
   return result;

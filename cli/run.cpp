@@ -12,8 +12,7 @@ namespace nacre::cli {
 namespace {
 
 bool asks_for_help(const words& line) {
-  return std::any_of(line.begin(), line.end(),
-                     [](auto& word) { return word == "--help" || word == "-h"; });
+  return std::ranges::any_of(line, [](auto& word) { return word == "--help" || word == "-h"; });
 }
 
 exit_status run(const command_table& table, const command& what, const words& line) {

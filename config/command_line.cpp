@@ -93,8 +93,8 @@ bool is_about(const option_row& row, std::string_view topic) {
   auto begins_so = [&](const std::string& name) { return canonical_key(name).starts_with(wanted); };
   auto names = environment_names(row);
   return row.flag == topic || row.flag == "--" + std::string(topic)
-         || std::any_of(row.keys.begin(), row.keys.end(), begins_so)
-         || std::find(names.begin(), names.end(), topic) != names.end();
+         || std::ranges::any_of(row.keys, begins_so)
+         || std::ranges::find(names, topic) != names.end();
 }
 
 /// Rejects an unknown argument. If it is not an option, it may be a misplaced secret, so the
@@ -117,8 +117,8 @@ bool is_about(const option_row& row, std::string_view topic) {
 }
 
 bool is_flag(const std::string& text) {
-  return std::any_of(option_table().begin(), option_table().end(),
-                     [&](const option_row& row) { return !text.empty() && row.flag == text; });
+  return std::ranges::any_of(
+    option_table(), [&](const option_row& row) { return !text.empty() && row.flag == text; });
 }
 
 void read_setting(command_line& result, const std::string& text) {
@@ -146,7 +146,7 @@ command_line take_node_options(std::vector<std::string>& words) {
         .add_option_function<std::string>(
           row.flag, [&](const std::string& value) { result.flags[row.flag] = value; })
         ->take_last();
-  std::reverse(words.begin(), words.end()); // CLI11 expects them in this order
+  std::ranges::reverse(words); // CLI11 expects them in this order
   try {
     app.parse(words);
   } catch (const CLI::ArgumentMismatch& error) {

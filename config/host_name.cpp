@@ -12,7 +12,7 @@ bool is_host_label(std::string_view x) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-';
   };
   return !x.empty() && x.size() <= chars_max && x.front() != '-' && x.back() != '-'
-         && std::all_of(x.begin(), x.end(), is_allowed);
+         && std::ranges::all_of(x, is_allowed);
 }
 
 } // namespace

@@ -171,14 +171,13 @@ using names = std::set<std::string, std::less<>>;
 
 names canonical(const auto& spelled) {
   names result;
-  std::transform(std::begin(spelled), std::end(spelled), std::inserter(result, result.end()),
-                 canonical_key);
+  std::ranges::transform(spelled, std::inserter(result, result.end()), canonical_key);
   return result;
 }
 
 bool has_prefix_in(const names& prefixes, std::string_view text) {
-  return std::any_of(prefixes.begin(), prefixes.end(),
-                     [text](const std::string& prefix) { return text.starts_with(prefix); });
+  return std::ranges::any_of(
+    prefixes, [text](const std::string& prefix) { return text.starts_with(prefix); });
 }
 
 names ignored_variables() {

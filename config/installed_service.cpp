@@ -47,8 +47,7 @@ std::vector<fs::path> unit_files(const fs::path& root) {
         changes.emplace(file->path().filename(), file->path());
   }
   if (!result.empty())
-    std::transform(changes.begin(), changes.end(), std::back_inserter(result),
-                   [](auto& x) { return x.second; });
+    std::ranges::transform(changes, std::back_inserter(result), [](auto& x) { return x.second; });
   return result;
 }
 
@@ -133,8 +132,8 @@ command_line line_of(const std::string& start, const environment& variables) {
   for (auto& word : words_of(start))
     for (auto& x : expanded(word, variables))
       arguments.push_back(x);
-  auto program = std::find_if(arguments.begin(), arguments.end(),
-                              [](auto& x) { return fs::path(x).filename() == "nacre"; });
+  auto program =
+    std::ranges::find_if(arguments, [](auto& x) { return fs::path(x).filename() == "nacre"; });
   std::vector<const char*> argv;
   std::transform(program, arguments.end(), std::back_inserter(argv),
                  [](auto& x) { return x.c_str(); });
@@ -154,7 +153,7 @@ installed_service read_unit(const std::vector<fs::path>& files) {
   };
   return {.start = {std::move(line), std::move(variables), value_of("WorkingDirectory", "/")},
           .user = value_of("User", "root"),
-          .lacks_variables = std::any_of(settings.begin(), settings.end(), has_specifier)};
+          .lacks_variables = std::ranges::any_of(settings, has_specifier)};
 }
 
 } // namespace

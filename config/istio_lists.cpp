@@ -26,8 +26,8 @@ std::vector<std::string_view> comma_items(std::string_view text) {
 
 /// Requires service, group and namespace, because a short name can change its meaning.
 bool is_full_service_name(std::string name) {
-  std::replace(name.begin(), name.end(), '_', '-');
-  return is_host_name(name) && std::count(name.begin(), name.end(), '.') >= 2;
+  std::ranges::replace(name, '_', '-');
+  return is_host_name(name) && std::ranges::count(name, '.') >= 2;
 }
 
 } // namespace

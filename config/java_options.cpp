@@ -15,8 +15,8 @@ constexpr std::string_view server_prefixes[] = {"nacos.", "nacre.", "server.", "
                                                 "spring."};
 
 bool is_for_server(std::string_view key) {
-  return std::any_of(std::begin(server_prefixes), std::end(server_prefixes),
-                     [key](std::string_view prefix) { return key.starts_with(prefix); });
+  return std::ranges::any_of(server_prefixes,
+                             [key](std::string_view prefix) { return key.starts_with(prefix); });
 }
 
 /// Any program with Spring has these keys, such as its port. Those that protect a port are left

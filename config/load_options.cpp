@@ -326,7 +326,7 @@ private:
 
   /// Whether a value in the file refers to this key.
   bool is_in_placeholder(const std::string& canonical) const {
-    return std::any_of(properties_.begin(), properties_.end(), [&](const entry& x) {
+    return std::ranges::any_of(properties_, [&](const entry& x) {
       auto value = x.value.find("${") == x.value.npos ? std::string() : canonical_key(x.value);
       return value.find("${" + canonical + '}') != value.npos
              || value.find("${" + canonical + ':') != value.npos;
@@ -381,7 +381,7 @@ private:
                      + "=true is part of a comment. As a setting, it needs a line of its own");
     auto known = known_variables();
     for (const auto& [name, value] : variables_) {
-      if (std::find(known.begin(), known.end(), name) != known.end())
+      if (std::ranges::find(known, name) != known.end())
         continue;
       auto missing = missing_protection_in_variable(name, value, values_);
       if (!missing.empty() && !used_.contains(canonical_key(name))
@@ -426,7 +426,7 @@ private:
   void find_unknown_variables() {
     auto ours = known_variables();
     for (const auto& [name, value] : variables_) {
-      if (std::find(ours.begin(), ours.end(), name) != ours.end())
+      if (std::ranges::find(ours, name) != ours.end())
         continue;
       if (is_ignored_variable(name))
         ignored_.insert(name);

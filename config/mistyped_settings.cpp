@@ -20,7 +20,7 @@ namespace {
 
 /// The start of `text`, as far as it consists of the characters of keys.
 std::string_view leading_key(std::string_view text) {
-  auto end = std::find_if(text.begin(), text.end(), [](unsigned char c) {
+  auto end = std::ranges::find_if(text, [](unsigned char c) {
     return c >= 0x80 || !(std::isalnum(c) || c == '.' || c == '-' || c == '_');
   });
   return text.substr(0, static_cast<std::size_t>(end - text.begin()));
@@ -28,9 +28,9 @@ std::string_view leading_key(std::string_view text) {
 
 bool is_option_key(std::string_view key) {
   auto wanted = canonical_key(key);
-  return std::any_of(option_table().begin(), option_table().end(), [&](const option_row& row) {
-    return std::any_of(row.keys.begin(), row.keys.end(),
-                       [&](const std::string& x) { return canonical_key(x) == wanted; });
+  return std::ranges::any_of(option_table(), [&](const option_row& row) {
+    return std::ranges::any_of(row.keys,
+                               [&](const std::string& x) { return canonical_key(x) == wanted; });
   });
 }
 
@@ -113,9 +113,7 @@ constexpr std::pair<std::string_view, unsigned> switch_words[] = {
 bool starts_with_word(std::string_view text, std::string_view word) {
   constexpr std::size_t long_word = 6;
   auto start = text.substr(0, word.size());
-  return word.size() < long_word
-           ? start == word
-           : std::is_permutation(start.begin(), start.end(), word.begin(), word.end());
+  return word.size() < long_word ? start == word : std::ranges::is_permutation(start, word);
 }
 
 /// The meanings of the words at the start of `text`, if they lead up to "true". Otherwise 0.
@@ -128,8 +126,8 @@ unsigned read_switch(std::string_view text) {
       text.remove_prefix(1);
     if (text.starts_with("true"))
       return said;
-    auto word = std::find_if(std::begin(switch_words), std::end(switch_words),
-                             [&](const auto& x) { return starts_with_word(text, x.first); });
+    auto word = std::ranges::find_if(
+      switch_words, [&](const auto& x) { return starts_with_word(text, x.first); });
     if (word == std::end(switch_words))
       return 0;
     said |= word->second;

@@ -83,7 +83,7 @@ std::optional<network_list> network_list::parse(std::string_view text) {
 }
 
 bool network_list::contains(const ip_address& x) const {
-  return std::any_of(networks_.begin(), networks_.end(), [&](const network& n) {
+  return std::ranges::any_of(networks_, [&](const network& n) {
     auto whole = n.bits / 8;
     if (std::memcmp(n.base.data(), x.data(), whole) != 0)
       return false;

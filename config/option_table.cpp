@@ -40,9 +40,9 @@ std::string lower_case(std::string_view text) {
 }
 
 bool consists_of(std::string_view text, std::initializer_list<std::string_view> allowed) {
-  return std::all_of(text.begin(), text.end(), [&](char c) {
-    return std::any_of(allowed.begin(), allowed.end(),
-                       [c](std::string_view set) { return set.find(c) != set.npos; });
+  return std::ranges::all_of(text, [&](char c) {
+    return std::ranges::any_of(allowed,
+                               [c](std::string_view set) { return set.find(c) != set.npos; });
   });
 }
 
@@ -62,8 +62,8 @@ std::optional<std::int64_t> whole_number(std::string_view text) {
 std::optional<std::int64_t> data_size(std::string_view text) {
   constexpr std::pair<std::string_view, std::int64_t> units[] = {
     {"KB", 1LL << 10}, {"MB", 1LL << 20}, {"GB", 1LL << 30}, {"TB", 1LL << 40}, {"B", 1}};
-  auto unit = std::find_if(std::begin(units), std::end(units),
-                           [text](const auto& x) { return text.ends_with(x.first); });
+  auto unit =
+    std::ranges::find_if(units, [text](const auto& x) { return text.ends_with(x.first); });
   if (unit == std::end(units))
     return whole_number(text);
   auto number = whole_number(text.substr(0, text.size() - unit->first.size()));
@@ -157,7 +157,7 @@ option_row text(option_row row, Field field, std::string wanted, Check check,
   row.set = [=](options& values, std::string_view given) {
     auto text = clean(given);
     auto is_control = [](unsigned char c) { return c < 0x20 || c == 0x7F; };
-    if (text.size() > text_bytes_max || std::any_of(text.begin(), text.end(), is_control))
+    if (text.size() > text_bytes_max || std::ranges::any_of(text, is_control))
       return false;
     std::optional<std::string> kept = check(text);
     if (kept)
@@ -192,7 +192,7 @@ const auto not_empty = if_true([](std::string_view text) { return !text.empty();
 
 /// Whether HTTP and gRPC headers may contain the text.
 bool is_printable_ascii(std::string_view text) {
-  return std::all_of(text.begin(), text.end(), [](char c) { return c >= 0x20 && c < 0x7F; });
+  return std::ranges::all_of(text, [](char c) { return c >= 0x20 && c < 0x7F; });
 }
 
 /// Spring accepts a path with `file:` before it.
@@ -1461,7 +1461,7 @@ const std::vector<option_row>& option_table() {
 std::vector<std::string> environment_names(const option_row& row) {
   std::vector<std::string> result;
   auto add = [&](const std::string& name) {
-    if (std::find(result.begin(), result.end(), name) == result.end())
+    if (std::ranges::find(result, name) == result.end())
       result.push_back(name);
   };
   auto add_spellings = [&](const std::string& key) {
@@ -1469,7 +1469,7 @@ std::vector<std::string> environment_names(const option_row& row) {
     add(compact_variable(key));
   };
   add_spellings(row.keys.front());
-  std::for_each(row.variables.begin(), row.variables.end(), add);
+  std::ranges::for_each(row.variables, add);
   std::for_each(row.keys.begin() + 1, row.keys.end(), add_spellings);
   return result;
 }

@@ -7,9 +7,8 @@ namespace nacre {
 
 std::optional<bool> parse_boolean(std::string_view text) {
   auto is = [&](std::string_view word) {
-    return std::equal(text.begin(), text.end(), word.begin(), word.end(), [](char a, char b) {
-      return std::tolower(static_cast<unsigned char>(a)) == b;
-    });
+    return std::ranges::equal(
+      text, word, [](char a, char b) { return std::tolower(static_cast<unsigned char>(a)) == b; });
   };
   for (auto yes : {"true", "on", "yes", "1"})
     if (is(yes))

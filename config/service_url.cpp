@@ -13,7 +13,7 @@ std::optional<service_url> parse_url_with_scheme(std::string_view text, std::str
                                                  std::uint16_t plain_port, std::uint16_t tls_port) {
   auto is_allowed = [](char c) { return c > ' ' && c < 0x7F && c != '#' && c != '\\'; };
   auto x = split_url(text);
-  if (!x || x->is_plain_ipv6 || !std::all_of(text.begin(), text.end(), is_allowed))
+  if (!x || x->is_plain_ipv6 || !std::ranges::all_of(text, is_allowed))
     return std::nullopt;
   bool uses_tls = x->scheme == std::string(scheme) + 's';
   if (!uses_tls && x->scheme != scheme)

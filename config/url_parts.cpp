@@ -29,7 +29,7 @@ std::optional<url_parts> split_url(std::string_view text) {
     x.host = x.host.substr(1, x.host.size() - 2);
   auto is_blank = [](unsigned char c) { return c <= ' '; };
   if (x.host.empty() || x.host.find_first_of("@?#[]") != none
-      || std::any_of(x.host.begin(), x.host.end(), is_blank))
+      || std::ranges::any_of(x.host, is_blank))
     return std::nullopt;
   return x;
 }

@@ -28,9 +28,9 @@ look look_of(std::uint32_t code) {
                                  {0x200B, 0x200F}, {0x202A, 0x202E},  {0x2060, 0x206F},
                                  {0xFEFF, 0xFEFF}, {0xE0000, 0xE0FFF}};
   auto holds = [code](const range& x) { return code >= x.first && code <= x.last; };
-  if (std::any_of(std::begin(spaces), std::end(spaces), holds))
+  if (std::ranges::any_of(spaces, holds))
     return look::space;
-  if (std::any_of(std::begin(invisible), std::end(invisible), holds))
+  if (std::ranges::any_of(invisible, holds))
     return look::invisible;
   return look::visible;
 }

@@ -212,8 +212,7 @@ private:
 
   static bool is_known(std::string_view key) {
     return key == "dataId" || key == "group" || key == key_name
-           || std::any_of(std::begin(fields_of_details), std::end(fields_of_details),
-                          [&](auto& x) { return key == x.first; });
+           || std::ranges::any_of(fields_of_details, [&](auto& x) { return key == x.first; });
   }
 
   void end_entry() {
@@ -247,7 +246,7 @@ void read_details(entry_fields& entry, archived_config& x) {
 /// Works around two properties of yaml-cpp.
 void prepare_for_parser(std::string& text) {
   if (text.find('\n') == text.npos) // it doesn't know lines that end with CR
-    std::replace(text.begin(), text.end(), '\r', '\n');
+    std::ranges::replace(text, '\r', '\n');
   // It would read a whole JSON document ahead, which could be a key at the start of a line.
   auto begin = text.find_first_not_of(" \t\r\n", text.starts_with("\xEF\xBB\xBF") ? 3 : 0);
   if (begin != text.npos && text[begin] == '{') {

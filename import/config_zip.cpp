@@ -169,7 +169,7 @@ bool is_link(zip_t* archive, zip_uint64_t index) {
 
 /// The path as people and Windows write it, for example `.\G\a`, becomes `G/a`.
 std::string normal_path(std::string path) {
-  std::replace(path.begin(), path.end(), '\\', '/');
+  std::ranges::replace(path, '\\', '/');
   std::size_t begin = 0;
   while (path.compare(begin, 2, "./") == 0)
     begin += 2;
@@ -209,7 +209,7 @@ std::string outer_folders(const std::vector<packed_file>& files) {
 bool is_hidden_path(std::string_view path) {
   auto parts = split(path, '/');
   return path.ends_with("/Thumbs.db") || path.ends_with("/desktop.ini")
-         || std::any_of(parts.begin(), parts.end(), [](auto x) { return x.starts_with('.'); });
+         || std::ranges::any_of(parts, [](auto x) { return x.starts_with('.'); });
 }
 
 complaint read_zip_files(std::string_view bytes, std::vector<packed_file>& files,

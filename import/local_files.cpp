@@ -70,7 +70,7 @@ std::vector<std::string> list_files(const std::filesystem::path& folder) {
   }
   if (failed)
     throw unreadable(failed);
-  std::sort(all.begin(), all.end());
+  std::ranges::sort(all);
   return all;
 }
 

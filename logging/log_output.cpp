@@ -27,8 +27,7 @@ public:
   void format(const spdlog::details::log_msg& event, const std::tm&,
               spdlog::memory_buf_t& out) override {
     auto message = message_of(event);
-    bool is_plain =
-      std::all_of(message.begin(), message.end(), [](char c) { return c >= 0x20 && c < 0x7F; });
+    bool is_plain = std::ranges::all_of(message, [](char c) { return c >= 0x20 && c < 0x7F; });
     if (is_plain)
       return out.append(message);
     std::string valid(message);

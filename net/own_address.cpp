@@ -45,7 +45,7 @@ std::string host_in(std::string_view member) {
 }
 
 void add_new(texts& list, std::string text) {
-  if (!text.empty() && std::find(list.begin(), list.end(), text) == list.end())
+  if (!text.empty() && std::ranges::find(list, text) == list.end())
     list.push_back(std::move(text));
 }
 
@@ -88,14 +88,12 @@ std::string joined(const texts& list) {
 }
 
 bool is_any_of(const texts& addresses, const texts& own) {
-  return std::any_of(addresses.begin(), addresses.end(), [&](const std::string& x) {
-    return std::find(own.begin(), own.end(), x) != own.end();
-  });
+  return std::ranges::any_of(
+    addresses, [&](const std::string& x) { return std::ranges::find(own, x) != own.end(); });
 }
 
 bool is_loopback(const texts& addresses) {
-  return std::any_of(addresses.begin(), addresses.end(),
-                     [](const std::string& x) { return x.starts_with("127."); });
+  return std::ranges::any_of(addresses, [](const std::string& x) { return x.starts_with("127."); });
 }
 
 /// The addresses and names that identify this node in a member list.
@@ -169,7 +167,7 @@ name_owner owner_of(const std::string& member, const std::string& server_ip,
   const auto found = addresses.of(host_in(member));
   if (found.empty())
     return name_owner::unknown;
-  const auto ours = std::count_if(found.begin(), found.end(), [&](const std::string& x) {
+  const auto ours = std::ranges::count_if(found, [&](const std::string& x) {
     return is_any_of({x}, addresses.own) || is_loopback({x})
            || x == "::1"                        // also without an interface for IPv6
            || x == without_brackets(server_ip); // it may be the address of a NAT

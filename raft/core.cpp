@@ -142,8 +142,7 @@ std::optional<position> core::propose(std::string command) {
 std::optional<position> core::change_members(membership next) {
   auto& now = log_.members();
   auto differs = [](const membership& a, const membership& b) {
-    return std::count_if(a.voters.begin(), a.voters.end(),
-                         [&](member_id x) { return !b.has_voter(x); });
+    return std::ranges::count_if(a.voters, [&](member_id x) { return !b.has_voter(x); });
   };
   bool one_voter = differs(next, now) + differs(now, next) <= 1;
   bool can = leads() && transfer_to_ == nobody && one_voter && !next.voters.empty() && next != now;

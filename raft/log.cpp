@@ -90,8 +90,8 @@ const membership& log::members_at(std::uint64_t index) const {
 bool log::had_voter_since(std::uint64_t index, member_id voter) const {
   if (members_at(index).has_voter(voter))
     return true;
-  return std::any_of(groups_.begin(), groups_.end(),
-                     [&](const group& x) { return x.index > index && x.members.has_voter(voter); });
+  return std::ranges::any_of(
+    groups_, [&](const group& x) { return x.index > index && x.members.has_voter(voter); });
 }
 
 } // namespace nacre::raft

@@ -130,8 +130,8 @@ void core::follow_members() {
       x->second.heard = now_;
     }
   };
-  std::for_each(members.voters.begin(), members.voters.end(), add);
-  std::for_each(members.learners.begin(), members.learners.end(), add);
+  std::ranges::for_each(members.voters, add);
+  std::ranges::for_each(members.learners, add);
 }
 
 void core::flush() {
@@ -141,9 +141,8 @@ void core::flush() {
     if (x.how == progress::state::replicate && x.sent_commit < commit_)
       send_append(id, x, false);
   }
-  bool state_is_wanted = std::any_of(progress_.begin(), progress_.end(), [](auto& x) {
-    return x.second.how == progress::state::state;
-  });
+  bool state_is_wanted =
+    std::ranges::any_of(progress_, [](auto& x) { return x.second.how == progress::state::state; });
   if (!state_is_wanted) {
     offered_.reset();
     wants_state_ = false;
@@ -307,7 +306,7 @@ void core::leave_if_removed() {
   if (changes_members() || members.has_voter(how_.self))
     return;
   flush();
-  auto best = std::max_element(progress_.begin(), progress_.end(), [&](auto& a, auto& b) {
+  auto best = std::ranges::max_element(progress_, [&](auto& a, auto& b) {
     auto rank = [&](auto& x) { return std::pair(members.has_voter(x.first), x.second.matched); };
     return rank(a) < rank(b);
   });

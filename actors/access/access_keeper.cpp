@@ -58,8 +58,7 @@ void access_keeper_state::on(check_login& msg) {
 void access_keeper_state::on(set_password& msg) {
   if (auto complaint = check_password(msg.password))
     return complete(msg.answer, {ec::illegal_value, std::move(*complaint)});
-  auto of_user =
-    std::count_if(changes.begin(), changes.end(), [&](auto& x) { return x.user == msg.user; });
+  auto of_user = std::ranges::count_if(changes, [&](auto& x) { return x.user == msg.user; });
   if (changes.size() >= changes_max || of_user >= changes_per_user_max)
     return complete(msg.answer, {ec::unavailable, "too many passwords are being changed, please "
                                                   "try again"});

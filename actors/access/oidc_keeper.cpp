@@ -39,7 +39,7 @@ bool is_outage(const server_response& x) { return !x.problem.empty() || x.status
 
 bool fits_into_header(std::string_view token) {
   return !token.empty() && token.size() <= access_token_bytes_max
-         && std::all_of(token.begin(), token.end(), [](char c) { return c > ' ' && c < 0x7F; });
+         && std::ranges::all_of(token, [](char c) { return c > ' ' && c < 0x7F; });
 }
 
 /// The reason in an error of the token endpoint (RFC 6749 §5.2).

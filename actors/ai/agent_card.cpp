@@ -115,10 +115,8 @@ std::vector<call_interface> interfaces_in(const json_value& card) {
 void write_card(json_writer& out, const json_value& card, const std::vector<call_interface>& all,
                 const call_interface& first) {
   auto is_derived = [](std::string_view name) {
-    return std::find(std::begin(derived_fields), std::end(derived_fields), name)
-             != std::end(derived_fields)
-           || std::any_of(std::begin(usual_values), std::end(usual_values),
-                          [&](auto& x) { return x.first == name; });
+    return std::ranges::find(derived_fields, name) != std::end(derived_fields)
+           || std::ranges::any_of(usual_values, [&](auto& x) { return x.first == name; });
   };
   for (auto& [name, value] : card.members())
     if (!is_derived(name))

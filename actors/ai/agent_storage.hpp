@@ -39,8 +39,7 @@ struct agent_record {
   std::vector<version_of_agent> versions;
 
   version_of_agent* find(const std::string& version) {
-    auto found =
-      std::find_if(versions.begin(), versions.end(), [&](auto& x) { return x.version == version; });
+    auto found = std::ranges::find_if(versions, [&](auto& x) { return x.version == version; });
     return found == versions.end() ? nullptr : &*found;
   }
 };

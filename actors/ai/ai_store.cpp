@@ -106,7 +106,7 @@ std::variant<page, error> read_page(node_context& node, const page_query& x, std
     if (x.name.empty() || name == x.name || (x.is_part && name.find(x.name) != name.npos))
       all.emplace_back(std::move(name), entry->key);
   }
-  std::sort(all.begin(), all.end());
+  std::ranges::sort(all);
   page found{{}, all.size()};
   std::size_t bytes = 0;
   for (auto i = x.offset; i < std::min(all.size(), x.offset + x.limit); ++i) {
@@ -142,7 +142,7 @@ std::vector<instance> usable_instances(const node_context& node, const service_k
   if (auto view = node.naming.directory.find(service))
     for (auto& x : view->select_for_callers({.clusters = {}, .healthy_only = true}).instances)
       all.push_back(std::move(x.effective));
-  std::sort(all.begin(), all.end(), [](const instance& a, const instance& b) {
+  std::ranges::sort(all, [](const instance& a, const instance& b) {
     return std::pair(a.ip.view(), a.port) < std::pair(b.ip.view(), b.port);
   });
   return all;

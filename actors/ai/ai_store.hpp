@@ -116,8 +116,8 @@ std::string id_for(std::string_view namespace_id, std::string_view name);
 /// @param all records with a `version`, at least one
 template <class Record>
 std::string highest_version(const std::vector<Record>& all) {
-  return std::max_element(all.begin(), all.end(),
-                          [](auto& a, auto& b) { return is_lower_version(a.version, b.version); })
+  return std::ranges::max_element(
+           all, [](auto& a, auto& b) { return is_lower_version(a.version, b.version); })
     ->version;
 }
 

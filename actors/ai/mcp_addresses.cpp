@@ -54,8 +54,7 @@ bool own_services::is_in_use(const service_ref& service) {
           named_->insert(one);
   }
   return named_->contains(service)
-         || std::any_of(successors_.begin(), successors_.end(),
-                        [&](auto& x) { return x.second == service; });
+         || std::ranges::any_of(successors_, [&](auto& x) { return x.second == service; });
 }
 
 bool own_services::belongs_to_another_server(const service_ref& service) {

@@ -135,7 +135,7 @@ public:
     auto named = services_in(server_.space, made.root());
     auto had = services_.named_by(replaced, version);
     for (auto& [one, owner] : had) {
-      if (std::find(named.begin(), named.end(), one) == named.end())
+      if (std::ranges::find(named, one) == named.end())
         one == before ? services_.remove(one) : services_.remove_leftovers(one);
       else if (services_.next(owner, one) != one && !services_.is_in_use(one))
         services_.move(one, owner);
@@ -145,7 +145,7 @@ public:
     else if (!had.contains(own))
       services_.remove_leftovers(own);
     auto has_moved = [&](auto& x) { return services_.successor(x) != x; };
-    return std::any_of(named.begin(), named.end(), has_moved) ? renamed(made.root()) : json;
+    return std::ranges::any_of(named, has_moved) ? renamed(made.root()) : json;
   }
 
   /// Refuses a version that shows services which its author may not see.

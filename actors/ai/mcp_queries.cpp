@@ -169,8 +169,8 @@ struct stored_version {
 /// Adds the services of the version to those that the answer depends on.
 stored_version read_version(node_context& node, const server_record& server,
                             const std::string& version, patience waits, poll_answer& answer) {
-  auto record = std::find_if(server.versions.begin(), server.versions.end(),
-                             [&](auto& one) { return one.version == version; });
+  auto record =
+    std::ranges::find_if(server.versions, [&](auto& one) { return one.version == version; });
   if (record == server.versions.end())
     return {};
   auto content =
@@ -245,8 +245,8 @@ std::variant<poll_answer, error> render_details(node_context& node, const mcp_qu
 
 bool still_applies(const node_context& node, const poll_answer& x) {
   return x.configs_version == node.configs.table.version() && node.clock.steady() < x.expires
-         && std::all_of(
-           x.services.begin(), x.services.end(),
+         && std::ranges::all_of(
+           x.services,
            [&](auto& one) { return node.naming.directory.find(one.first->view()) == one.second; });
 }
 

@@ -40,8 +40,7 @@ struct server_record {
   std::vector<version_record> versions;
 
   bool has(const std::string& version) const {
-    return std::any_of(versions.begin(), versions.end(),
-                       [&](auto& x) { return x.version == version; });
+    return std::ranges::any_of(versions, [&](auto& x) { return x.version == version; });
   }
 };
 

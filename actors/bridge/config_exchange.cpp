@@ -234,8 +234,7 @@ void config_exchange::read_names(steady_time now) {
     return;
   next_namespaces_ = now + namespaces_interval;
   auto in_use = namespaces_in_use(*node_);
-  if (now < next_names_
-      && std::includes(namespaces_.begin(), namespaces_.end(), in_use.begin(), in_use.end()))
+  if (now < next_names_ && std::ranges::includes(namespaces_, in_use))
     return;
   is_reading_ = true;
   next_names_ = now + names_interval;
@@ -347,8 +346,7 @@ void config_exchange::find_changes_here() {
       changed.push_back(entry->key);
     return true;
   });
-  auto known =
-    std::count_if(configs_.begin(), configs_.end(), [](auto& x) { return x.second.number != 0; });
+  auto known = std::ranges::count_if(configs_, [](auto& x) { return x.second.number != 0; });
   if (known != unchanged) // some were changed or removed
     for (auto& [key, x] : configs_)
       if (x.number != 0 && md5_of(find(key)).empty())

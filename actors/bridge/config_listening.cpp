@@ -92,9 +92,8 @@ void config_listening::take_refusal(lane& x, const std::vector<nacos::known_conf
 }
 
 bool config_listening::is_done() const {
-  return std::all_of(lanes_.begin(), lanes_.end(), [](auto& x) {
-    return x.channel->is_open() && x.unheard.empty() && !x.is_asking;
-  });
+  return std::ranges::all_of(
+    lanes_, [](auto& x) { return x.channel->is_open() && x.unheard.empty() && !x.is_asking; });
 }
 
 std::optional<std::size_t> config_listening::working_server() const {

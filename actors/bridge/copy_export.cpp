@@ -231,8 +231,7 @@ void copy_export::set_wanted(const service_ref& service, exported& x, json_map w
 std::size_t copy_export::carrier_for(const service_ref& service, const exported& x) {
   auto server = (distro_hash(service->full_name()) + duty_.rank(*service)) % servers_;
   for (std::size_t i = 0; i < carriers_.size(); ++i) {
-    bool is_used =
-      std::any_of(x.parts.begin(), x.parts.end(), [&](auto& part) { return part.carrier == i; });
+    bool is_used = std::ranges::any_of(x.parts, [&](auto& part) { return part.carrier == i; });
     if (!is_used && carriers_[i].first_server == server
         && carriers_[i].instances < instances_per_carrier)
       return i;
@@ -361,7 +360,7 @@ bool copy_export::is_published(const service_ref& service, const instance& x) co
   if (found == services_.end())
     return false;
   auto& parts = found->second.parts;
-  return std::any_of(parts.begin(), parts.end(), [&](auto& part) {
+  return std::ranges::any_of(parts, [&](auto& part) {
     auto known = part.confirmed.find(x.metadata_id());
     return known != part.confirmed.end() && *known->second == nacos::copy_json(*service, x, mark_);
   });

@@ -27,7 +27,7 @@ bool less_instance(const instance& a, const instance& b) {
 }
 
 bool same_instances(const instance_list& a, const instance_list& b) {
-  return std::equal(a.begin(), a.end(), b.begin(), b.end(), same_instance);
+  return std::ranges::equal(a, b, same_instance);
 }
 
 } // namespace
@@ -39,7 +39,7 @@ std::size_t bridge_duty::rank_of(std::string_view text) const {
     return 0;
   auto view = node_.cluster->now();
   auto& nodes = view->ring().ring();
-  auto own = std::find(nodes.begin(), nodes.end(), view->self());
+  auto own = std::ranges::find(nodes, view->self());
   if (own == nodes.end())
     return SIZE_MAX;
   auto place = static_cast<std::size_t>(own - nodes.begin());
@@ -76,8 +76,7 @@ copy_import::copy_import(caf::actor_system& system, node_context_ptr node, const
 
 std::size_t copy_import::reader_of(const service_key& service) {
   auto& space = service.namespace_id;
-  auto first = std::find_if(readers_.begin(), readers_.end(),
-                            [&](auto& x) { return x.namespace_id == space; });
+  auto first = std::ranges::find_if(readers_, [&](auto& x) { return x.namespace_id == space; });
   auto place = static_cast<std::size_t>(first - readers_.begin());
   if (first == readers_.end())
     for (std::size_t i = 0; i < readers_per_namespace; ++i) {
@@ -94,8 +93,7 @@ std::size_t copy_import::reader_of(const service_key& service) {
 }
 
 bool copy_import::is_connected() const {
-  return std::any_of(readers_.begin(), readers_.end(),
-                     [](auto& x) { return x.channel->is_open(); });
+  return std::ranges::any_of(readers_, [](auto& x) { return x.channel->is_open(); });
 }
 
 std::size_t copy_import::working_server() const {
@@ -110,8 +108,7 @@ std::string copy_import::problem() const {
     return readers_.front().channel->problem().empty()
              ? std::string()
              : "no connection to Nacos: " + readers_.front().channel->problem();
-  bool refuses =
-    std::any_of(services_.begin(), services_.end(), [](auto& x) { return x.second.is_refused; });
+  bool refuses = std::ranges::any_of(services_, [](auto& x) { return x.second.is_refused; });
   return refuses ? refusal_ : std::string();
 }
 
@@ -157,7 +154,7 @@ bool copy_import::is_online_in_nacos(const service_ref& service, const std::stri
   if (found == services_.end() || !found->second.is_current)
     return false;
   auto is_in = [&](const instance_list& all) {
-    return std::any_of(all.begin(), all.end(), [&](auto& x) {
+    return std::ranges::any_of(all, [&](auto& x) {
       return x.enabled && id.starts_with(x.ip.view()) && x.metadata_id() == id;
     });
   };
@@ -285,7 +282,7 @@ void copy_import::adopt(const service_ref& service, followed& x) {
       if (client_.owns(published->lease->client))
         known.insert(known.end(), published->instances.begin(), published->instances.end());
     });
-  std::sort(known.begin(), known.end(), less_instance);
+  std::ranges::sort(known, less_instance);
   known.erase(std::unique(known.begin(), known.end(),
                           [](auto& a, auto& b) { return instance_place(a) == instance_place(b); }),
               known.end());
@@ -393,18 +390,18 @@ void copy_import::take(followed& x, nacos::service_list list, std::size_t reader
   bool is_empty = list.natives.empty();
   instance_list next(std::make_move_iterator(list.natives.begin()),
                      std::make_move_iterator(list.natives.end()));
-  std::sort(next.begin(), next.end(), less_instance);
+  std::ranges::sort(next, less_instance);
   hold_back(x, service, next);
   instance_list missing;
   for (auto& copy : x.copies) {
-    auto same = std::lower_bound(next.begin(), next.end(), copy, less_instance);
+    auto same = std::ranges::lower_bound(next, copy, less_instance);
     if (same == next.end() || instance_place(*same) != instance_place(copy))
       missing.push_back(copy);
     else if (list.hides_health)
       same->healthy = copy.healthy;
   }
   for (auto& one : missing)
-    if (!std::binary_search(x.missing.begin(), x.missing.end(), one, less_instance))
+    if (!std::ranges::binary_search(x.missing, one, less_instance))
       shrunk_[service].emplace(one.cluster_name.str());
   x.is_current = true;
   x.hides_health = list.hides_health;
@@ -418,7 +415,7 @@ void copy_import::take(followed& x, nacos::service_list list, std::size_t reader
     x.is_contradicted = false;
   } else {
     next.insert(next.end(), missing.begin(), missing.end());
-    std::sort(next.begin(), next.end(), less_instance);
+    std::ranges::sort(next, less_instance);
     // Further lists don't extend a wait.
     if (is_new_doubt || x.look_again <= now_)
       x.look_again = verdict.look_again;
@@ -438,7 +435,7 @@ void copy_import::hold_back(const followed& x, const service_ref& service, insta
   };
   auto server = readers_[x.reader].channel->server();
   auto waits = [&](const instance& one) {
-    return !std::binary_search(x.copies.begin(), x.copies.end(), one, less_instance)
+    return !std::ranges::binary_search(x.copies, one, less_instance)
            && !needed_.are_here(*service, one, server, read_again);
   };
   next.erase(std::remove_if(next.begin(), next.end(), waits), next.end());
@@ -522,9 +519,8 @@ std::size_t copy_import::copies() const {
 }
 
 std::size_t copy_import::waiting() const {
-  return static_cast<std::size_t>(std::count_if(services_.begin(), services_.end(), [](auto& x) {
-    return x.second.is_ours && !x.second.is_current;
-  }));
+  return static_cast<std::size_t>(std::ranges::count_if(
+    services_, [](auto& x) { return x.second.is_ours && !x.second.is_current; }));
 }
 
 } // namespace nacre

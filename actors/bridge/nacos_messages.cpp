@@ -66,7 +66,7 @@ std::string copy_mark::id_of(const service_key& service, const instance& x) cons
 }
 
 bool has_copy_mark(const metadata_map& x) {
-  return std::any_of(x.begin(), x.end(), [](auto& each) { return each.first == copy_mark_key; });
+  return std::ranges::any_of(x, [](auto& each) { return each.first == copy_mark_key; });
 }
 
 std::string copy_json(const service_key& service, const instance& x, const copy_mark& mark) {

@@ -73,7 +73,7 @@ std::vector<side_difference> compare_sides(const node_context& node,
       for (auto& [id, one] : instances_of(view))
         if (one.enabled)
           found.push_back({view->key, id, "missing in Nacos"});
-  std::sort(found.begin(), found.end());
+  std::ranges::sort(found);
   found.erase(std::unique(found.begin(), found.end()), found.end());
   return found;
 }

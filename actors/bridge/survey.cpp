@@ -59,7 +59,7 @@ void survey::read_members(std::function<void(const nacos_members&)> done) {
   ask_each(members_query, [this, done = std::move(done)](const std::vector<nacos_page>& lists) {
     auto all = addresses_in(lists);
     nacos_members found;
-    std::unique_copy(all.begin(), all.end(), std::back_inserter(found.all));
+    std::ranges::unique_copy(all, std::back_inserter(found.all));
     if (found.all.empty()) {
       auto why = failure_of(lists.front());
       return done({why.empty() ? unreadable_text(lists.front()) : why, {}, {}});
@@ -68,8 +68,8 @@ void survey::read_members(std::function<void(const nacos_members&)> done) {
       auto named = addresses_in(pages);
       // A server that doesn't answer may be any of the members.
       if (named.size() == pages.size() || found.all.size() > pages.size())
-        std::copy_if(found.all.begin(), found.all.end(), std::back_inserter(found.unnamed),
-                     [&](auto& x) { return !named.contains(x); });
+        std::ranges::copy_if(found.all, std::back_inserter(found.unnamed),
+                             [&](auto& x) { return !named.contains(x); });
       done(found);
     });
   });

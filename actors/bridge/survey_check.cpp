@@ -49,7 +49,7 @@ public:
 private:
   void note_problem(const std::string& what, const std::string& problem) {
     auto has_same_cause = [&](auto& x) { return x.ends_with(": " + problem); };
-    if (!problem.empty() && std::none_of(problems_.begin(), problems_.end(), has_same_cause))
+    if (!problem.empty() && std::ranges::none_of(problems_, has_same_cause))
       problems_.push_back(what + ": " + problem);
   }
 

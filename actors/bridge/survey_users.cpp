@@ -86,14 +86,13 @@ private:
 
   void report(const sent_changes& sent) {
     auto changes = steps_.additions.size() + (removes_ ? steps_.removals.size() : 0);
-    auto users = std::count_if(steps_.additions.begin(), steps_.additions.end(), [](auto& x) {
+    auto users = std::ranges::count_if(steps_.additions, [](auto& x) {
       return std::holds_alternative<access::create_user>(x.what)
              || std::holds_alternative<access::change_password>(x.what);
     });
     auto& all = theirs_.state;
-    auto administrators = std::count_if(all.users.begin(), all.users.end(), [&](auto& x) {
-      return ours().has_role(x.first, admin_role);
-    });
+    auto administrators = std::ranges::count_if(
+      all.users, [&](auto& x) { return ours().has_role(x.first, admin_role); });
     json_writer out;
     out.begin_object()
       .field("users", users)

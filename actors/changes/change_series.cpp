@@ -43,8 +43,7 @@ void continue_series(const std::shared_ptr<change_series>& all) {
     if (all->stops_at_conflict && std::ranges::any_of(results, &outcome::is_conflict))
       return all->at_end(all->results);
     // Without a leader, the others would only wait for the same error.
-    if (std::all_of(results.begin(), results.end(),
-                    [](auto& x) { return x.code == ec::unavailable; }))
+    if (std::ranges::all_of(results, [](auto& x) { return x.code == ec::unavailable; }))
       all->results.resize(all->changes.size(), results.back());
     continue_series(all);
   });

@@ -40,8 +40,8 @@ bool has_long_content(const node_context& node, const configs::publish* x) {
 std::vector<configs::publish*> contents_to_upload(const node_context& node,
                                                   replicated::command& x) {
   auto all = published_by(x);
-  std::stable_sort(all.begin(), all.end(),
-                   [](auto* a, auto* b) { return a->content.size() > b->content.size(); });
+  std::ranges::stable_sort(all,
+                           [](auto* a, auto* b) { return a->content.size() > b->content.size(); });
   std::size_t kept_bytes = 0;
   for (auto* one : all)
     kept_bytes += one->content.size();
@@ -82,8 +82,7 @@ void send_next_parts(const std::shared_ptr<upload>& x) {
 
 bool is_long(const node_context& node, const replicated::command& x) {
   auto all = published_by(x);
-  return std::any_of(all.begin(), all.end(),
-                     [&](auto* one) { return has_long_content(node, one); });
+  return std::ranges::any_of(all, [&](auto* one) { return has_long_content(node, one); });
 }
 
 void begin_upload(node_context_ptr node, std::uint64_t id, propose command) {

@@ -178,7 +178,7 @@ elsewhere_counts count_elsewhere(const cluster_context* cluster) {
     (is_connection(client.kind) ? connections : beating).push_back(client.hash());
   });
   auto different = [](std::vector<std::size_t>& hashes) {
-    std::sort(hashes.begin(), hashes.end());
+    std::ranges::sort(hashes);
     return std::unique(hashes.begin(), hashes.end()) - hashes.begin();
   };
   counts.connections = different(connections);

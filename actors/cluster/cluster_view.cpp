@@ -54,8 +54,7 @@ bool most_are_up(const std::vector<member>& members, bool counts_lost) {
 }
 
 const member* find_in(const std::vector<member>& members, std::string_view address) {
-  auto i = std::find_if(members.begin(), members.end(),
-                        [&](const member& x) { return x.address == address; });
+  auto i = std::ranges::find_if(members, [&](const member& x) { return x.address == address; });
   return i == members.end() ? nullptr : &*i;
 }
 
@@ -94,7 +93,7 @@ cluster_view::cluster_view(const cluster_view& before, own_state own, std::vecto
   : cluster_view(before.self_, own, std::move(members), std::move(removed)) {
   bool same_ring = ring_.ring() == before.ring_.ring();
   ring_number_ = before.ring_number_ + (same_ring ? 0 : 1);
-  bool reunited = std::any_of(members_.begin(), members_.end(), [&](const member& x) {
+  bool reunited = std::ranges::any_of(members_, [&](const member& x) {
     auto was = before.find(x.address);
     return was && is_back(*was, x);
   });
@@ -115,8 +114,7 @@ const member* cluster_view::find(std::string_view address) const {
 }
 
 bool cluster_view::was_removed(std::string_view address) const {
-  return std::any_of(removed_.begin(), removed_.end(),
-                     [&](auto& x) { return same_address(x.address, address); });
+  return std::ranges::any_of(removed_, [&](auto& x) { return same_address(x.address, address); });
 }
 
 const member* cluster_view::awaited() const {

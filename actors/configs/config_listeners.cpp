@@ -281,8 +281,8 @@ void config_listeners_state::on(const config_data_changed& msg) {
     return visible_md5({.ip = x.ip, .tag = x.tag}, config.key) != config.md5;
   };
   for (auto& x : polls.take_changed(msg.key, has_changed)) {
-    auto changed = std::find_if(x.configs.begin(), x.configs.end(),
-                                [&](auto& config) { return config.key == msg.key; });
+    auto changed =
+      std::ranges::find_if(x.configs, [&](auto& config) { return config.key == msg.key; });
     complete(x.answer, {ec::none, poll_text(*changed)});
   }
   context->configs.polls = static_cast<std::int64_t>(polls.size());

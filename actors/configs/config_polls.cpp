@@ -45,8 +45,8 @@ std::vector<config_polls::poll> config_polls::take_changed(
   std::vector<std::uint64_t> changed;
   for (auto number : waiting->second) {
     auto& x = polls_.at(number);
-    if (std::any_of(x.configs.begin(), x.configs.end(),
-                    [&](auto& config) { return config.key == key && has_changed(x, config); }))
+    if (std::ranges::any_of(
+          x.configs, [&](auto& config) { return config.key == key && has_changed(x, config); }))
       changed.push_back(number);
   }
   std::vector<poll> result;

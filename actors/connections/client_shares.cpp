@@ -27,8 +27,8 @@ std::size_t client_shares::surplus(std::size_t tolerance_percent) const {
 }
 
 const node_load* client_shares::next() {
-  auto least = std::min_element(others_.begin(), others_.end(),
-                                [](auto& a, auto& b) { return *a.clients < *b.clients; });
+  auto least =
+    std::ranges::min_element(others_, [](auto& a, auto& b) { return *a.clients < *b.clients; });
   if (least == others_.end())
     return nullptr;
   ++*least->clients;
@@ -44,7 +44,7 @@ reset_connection request_to_move(const node_context& context, const std::string&
     auto other = split_host_port(x.address);
     return other && other->host == to->host;
   };
-  if (std::count_if(view->members().begin(), view->members().end(), is_same_host) > 1)
+  if (std::ranges::count_if(view->members(), is_same_host) > 1)
     return {};
   return {std::string(to->host), std::to_string(to->port)};
 }

@@ -56,7 +56,7 @@ bool needs_configs(const connection& x) { return x.listens || x.was_refused_conf
 
 /// Whether the same runs of the same nodes take clients.
 bool same_nodes(const std::vector<node_load>& a, const std::vector<node_load>& b) {
-  return std::equal(a.begin(), a.end(), b.begin(), b.end(), [](auto& x, auto& y) {
+  return std::ranges::equal(a, b, [](auto& x, auto& y) {
     return x.address == y.address && x.incarnation == y.incarnation;
   });
 }
@@ -122,9 +122,8 @@ void connection_balancer_state::hand_over_leadership(steady_time now) {
   if (!group || !group->leads_here || now - leadership_handed_over < handover_interval)
     return;
   auto others = nodes_for_clients(*context);
-  bool can_lead = std::any_of(others.begin(), others.end(), [&](auto& x) {
-    return std::count(group->voters.begin(), group->voters.end(), x.address) > 0;
-  });
+  bool can_lead = std::ranges::any_of(
+    others, [&](auto& x) { return std::ranges::count(group->voters, x.address) > 0; });
   if (!can_lead) // another drained node would hand it back
     return;
   if (!context->draining_is_forced && !why_others_cant_write(*context).empty())
@@ -199,8 +198,8 @@ void connection_balancer_state::rebalance_when_settled(steady_time now) {
 
 void connection_balancer_state::rebalance(steady_time now) {
   auto connected = context->connections.table.all();
-  auto staying = std::count_if(connected.begin(), connected.end(),
-                               [](auto& x) { return x->asked_to_move.load() == never; });
+  auto staying =
+    std::ranges::count_if(connected, [](auto& x) { return x->asked_to_move.load() == never; });
   client_shares shares(static_cast<std::size_t>(staying), nodes_for_clients(*context));
   auto count = std::min({rebalancing->left, rebalancing->per_tick, shares.surplus(0)});
   auto asked = move_clients(count, now);

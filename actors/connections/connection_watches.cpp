@@ -64,7 +64,7 @@ void connection_client_state::on(const start_watch& msg) {
   // No client can know this many keys from a watch.
   if (received.size() > watch_notices::queued_max)
     return refuse(ec::watch_matches_limit, "fuzzy watch: too many receivedGroupKeys");
-  if (std::any_of(received.begin(), received.end(), is_too_long))
+  if (std::ranges::any_of(received, is_too_long))
     return complete(msg.answer, {ec::illegal_value, "receivedGroupKeys is illegal"});
   // Subscribe before reading: a change in between may be reported twice, never missed.
   auto& watch = watches[id];
@@ -217,7 +217,7 @@ void connection_client_state::report_presence(watch_kind kind, const service_key
 void connection_client_state::send_notices(steady_time now) {
   auto& watches = connection->rows.watches;
   bool may_watch =
-    notices->size() == 0 || std::all_of(watches.begin(), watches.end(), [this](auto& x) {
+    notices->size() == 0 || std::ranges::all_of(watches, [this](auto& x) {
       auto& pattern = x.second.pattern;
       return may_read({pattern.namespace_id, pattern.group, pattern.name},
                       pattern.kind == watch_kind::configs ? needs_config : needs_naming);

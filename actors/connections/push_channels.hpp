@@ -154,8 +154,8 @@ public:
 
   /// Number of pushes that are not acknowledged yet, or must be repeated.
   std::size_t pending() const {
-    return static_cast<std::size_t>(std::count_if(
-      channels_.begin(), channels_.end(), [](auto& x) { return x.second.due.has_value(); }));
+    return static_cast<std::size_t>(
+      std::ranges::count_if(channels_, [](auto& x) { return x.second.due.has_value(); }));
   }
 
 private:

@@ -45,13 +45,12 @@ member_table::member_table(const cluster_options& terms, cluster_view_ptr last, 
 }
 
 member* member_table::find(const std::string& address) {
-  auto i = std::find_if(members_.begin(), members_.end(),
-                        [&](const member& x) { return x.address == address; });
+  auto i = std::ranges::find_if(members_, [&](const member& x) { return x.address == address; });
   return i == members_.end() ? nullptr : &*i;
 }
 
 bool member_table::list(std::vector<std::string> addresses, steady_time now) {
-  if (std::find(addresses.begin(), addresses.end(), last_->self()) == addresses.end())
+  if (std::ranges::find(addresses, last_->self()) == addresses.end())
     return false;
   listed_ = std::move(addresses);
   apply_list(now);
@@ -62,15 +61,15 @@ bool member_table::list(std::vector<std::string> addresses, steady_time now) {
 std::string member_table::name_of(const std::string& listed) const {
   if (auto other = names_.find(listed); other != names_.end())
     return other->second;
-  auto known = std::find_if(members_.begin(), members_.end(),
-                            [&](const member& x) { return same_address(x.address, listed); });
+  auto known = std::ranges::find_if(
+    members_, [&](const member& x) { return same_address(x.address, listed); });
   return known == members_.end() ? listed : known->address;
 }
 
 void member_table::apply_list(steady_time now) {
   std::vector<member> next;
   auto is_known = [&](const std::string& name) {
-    return std::any_of(next.begin(), next.end(), [&](auto& x) { return x.address == name; });
+    return std::ranges::any_of(next, [&](auto& x) { return x.address == name; });
   };
   for (auto& address : listed_) {
     auto name = name_of(address);
@@ -88,7 +87,7 @@ void member_table::apply_list(steady_time now) {
     std::erase_if(removed_, [&](auto& y) { return y.address == name || y.address == address; });
   }
   for (auto& x : members_) {
-    bool stays_listed = std::find(listed_.begin(), listed_.end(), x.listed_as) != listed_.end();
+    bool stays_listed = std::ranges::find(listed_, x.listed_as) != listed_.end();
     if (is_known(x.address) || stays_listed)
       continue;
     if (x.listed_as.empty())
@@ -110,8 +109,7 @@ void member_table::remove(member x) {
 
 /// How the member list spells `name`; `name` itself if the list has no other spelling of it.
 std::string member_table::listed_as(const std::string& name) const {
-  auto known =
-    std::find_if(listed_.begin(), listed_.end(), [&](auto& x) { return same_address(x, name); });
+  auto known = std::ranges::find_if(listed_, [&](auto& x) { return same_address(x, name); });
   return known == listed_.end() ? name : *known;
 }
 
@@ -140,8 +138,7 @@ void member_table::apply(const removals_reported& msg, steady_time now) {
       remove(*x);
       std::erase_if(members_, [&](auto& y) { return y.address == address; });
     } else if (!x && address != last_->self()
-               && std::none_of(removed_.begin(), removed_.end(),
-                               [&](auto& y) { return y.address == address; })) {
+               && std::ranges::none_of(removed_, [&](auto& y) { return y.address == address; })) {
       member unknown{address};
       unknown.silence_began = now;
       remove(std::move(unknown));
@@ -204,10 +201,10 @@ void member_table::apply(const peer_heard& msg) {
 /// to it, because the new node may be unable to open a link in the other direction.
 bool member_table::joined_elsewhere(const other_heard& x, steady_time now) const {
   bool is_alive = x.last_alive && now - *x.last_alive < terms_.suspicious_after;
-  bool was_removed = std::any_of(removed_.begin(), removed_.end(),
-                                 [&](auto& y) { return same_address(y.address, x.address); });
+  bool was_removed =
+    std::ranges::any_of(removed_, [&](auto& y) { return same_address(y.address, x.address); });
   // A listed member that this node has never heard may be the same one, spelled differently.
-  bool all_heard = std::all_of(members_.begin(), members_.end(), [&](auto& y) {
+  bool all_heard = std::ranges::all_of(members_, [&](auto& y) {
     return y.address == last_->self() || y.listed_as.empty() || y.incarnation != 0;
   });
   return is_alive && !was_removed && all_heard;
@@ -296,7 +293,7 @@ void member_table::detect_state(member& x, steady_time now) const {
 
 /// Until it has loaded the data, a node may not know which members are running.
 bool member_table::may_lack_links() const {
-  return !own.loaded || std::any_of(members_.begin(), members_.end(), [&](auto& x) {
+  return !own.loaded || std::ranges::any_of(members_, [&](auto& x) {
     return x.address != last_->self() && x.is_only_reached_by_others();
   });
 }

@@ -34,12 +34,11 @@ constexpr milliseconds write_patience{3'000};
 
 /// Whether the same connections are lost, or without a running node.
 bool same_losses(const std::vector<member>& before, const std::vector<member>& now) {
-  return std::equal(before.begin(), before.end(), now.begin(), now.end(),
-                    [](const member& a, const member& b) {
-                      return a.address == b.address && a.incarnation == b.incarnation
-                             && (a.state == member_state::down) == (b.state == member_state::down)
-                             && a.lost == b.lost && a.lost_up_to == b.lost_up_to;
-                    });
+  return std::ranges::equal(before, now, [](const member& a, const member& b) {
+    return a.address == b.address && a.incarnation == b.incarnation
+           && (a.state == member_state::down) == (b.state == member_state::down) && a.lost == b.lost
+           && a.lost_up_to == b.lost_up_to;
+  });
 }
 
 /// Whether the same members run, and have a link to this node.
@@ -101,7 +100,7 @@ void membership_state::on(const members_listed& msg) {
       "not-in-member-list {}: this node continues with the previous list, unless "
       "the other members refuse it",
       cluster.self);
-  auto place = std::find(addresses.begin(), addresses.end(), cluster.self) - addresses.begin();
+  auto place = std::ranges::find(addresses, cluster.self) - addresses.begin();
   context->clock.common.set_number(static_cast<std::size_t>(place));
   if (context->options.snowflake_worker < 0)
     context->naming.instance_ids.set_worker(snowflake_worker(cluster.self, addresses));
@@ -370,8 +369,8 @@ milliseconds membership_state::load_patience() const {
   auto& opts = context->options.cluster;
   auto view = context->cluster->now();
   auto& members = view->members();
-  bool all_answer = std::all_of(members.begin(), members.end(),
-                                [](const member& x) { return x.state == member_state::up; });
+  bool all_answer =
+    std::ranges::all_of(members, [](const member& x) { return x.state == member_state::up; });
   return !table->own.loaded && context->cluster->had_members && !all_answer
            ? std::max(opts.load_patience, opts.rejoin_patience)
            : opts.load_patience;
@@ -434,8 +433,7 @@ caf::result<left_cluster> membership_state::on(const leave_cluster&) {
 std::string membership_state::summary() const {
   auto view = context->cluster->now();
   auto& members = view->members();
-  auto up = std::count_if(members.begin(), members.end(),
-                          [](auto& x) { return x.state == member_state::up; });
+  auto up = std::ranges::count_if(members, [](auto& x) { return x.state == member_state::up; });
   return std::to_string(up) + " of " + counted(members.size(), "member") + " up, "
          + (view->serves() ? "loaded" : "loading");
 }

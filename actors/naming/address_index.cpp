@@ -39,8 +39,7 @@ std::vector<const publication*> address_index::sharing_address(const publication
   for (auto key : keys)
     for (auto i = entries_.lower_bound({key, nullptr}); i != entries_.end() && i->first == key; ++i)
       found.push_back(i->second);
-  std::sort(found.begin(), found.end(),
-            [](auto* a, auto* b) { return a->lease->client < b->lease->client; });
+  std::ranges::sort(found, [](auto* a, auto* b) { return a->lease->client < b->lease->client; });
   found.erase(std::unique(found.begin(), found.end()), found.end());
   return found;
 }

@@ -355,7 +355,7 @@ bool client_shard_state::check_leases() {
   auto stopped_beating = [](const lapse& x) {
     return x.what != lapse::kind::unsubscribed && x.lease->has_beaten;
   };
-  bool any_stopped = std::any_of(lapses.begin(), lapses.end(), stopped_beating);
+  bool any_stopped = std::ranges::any_of(lapses, stopped_beating);
   if ((any_stopped || suspicion->is_suspicious()) && suspects_local_fault(r, now))
     std::erase_if(lapses, stopped_beating);
   std::size_t removed = 0;

@@ -64,8 +64,7 @@ void client_shard_state::reassign(const lease_ptr& lease, steady_time now) {
   lease->responsible_elsewhere = !here;
   // Clients of a silent node got more time. That ends when the node is connected again.
   auto& members = assigned_by->members();
-  if (here && lease->term_starts.load() > now
-      && std::none_of(members.begin(), members.end(), is_silent))
+  if (here && lease->term_starts.load() > now && std::ranges::none_of(members, is_silent))
     lease->term_starts = now;
   if (!taken_over)
     return;

@@ -12,8 +12,7 @@ namespace {
 /// @returns where the item of this service is or belongs, and whether it is there
 template <class Items>
 auto position(Items& items, const hashed_service_key& service) {
-  auto i = std::partition_point(items.begin(), items.end(),
-                                [&](auto& x) { return x.first < service.hash; });
+  auto i = std::ranges::partition_point(items, [&](auto& x) { return x.first < service.hash; });
   for (; i != items.end() && i->first == service.hash; ++i)
     if (i->second->lease->service->view() == service.view)
       return std::pair(i, true);

@@ -58,7 +58,7 @@ std::vector<const instance*> sorted_instances(const publication* x) {
   if (x)
     for (auto& one : x->instances)
       result.push_back(&one);
-  std::sort(result.begin(), result.end(), by_address{});
+  std::ranges::sort(result, by_address{});
   return result;
 }
 

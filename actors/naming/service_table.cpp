@@ -17,8 +17,8 @@ bool leaves_a_cluster(const publication& before, const publication& now) {
   std::set<std::string_view> clusters;
   for (auto& x : now.instances)
     clusters.insert(x.cluster_name);
-  return std::any_of(before.instances.begin(), before.instances.end(),
-                     [&](auto& x) { return !clusters.contains(x.cluster_name); });
+  return std::ranges::any_of(before.instances,
+                             [&](auto& x) { return !clusters.contains(x.cluster_name); });
 }
 
 std::uint32_t size_of(const publication& x) {
@@ -27,23 +27,23 @@ std::uint32_t size_of(const publication& x) {
 
 std::uint32_t unhealthy_in(const publication& x) {
   return static_cast<std::uint32_t>(
-    std::count_if(x.instances.begin(), x.instances.end(), [](auto& one) { return !one.healthy; }));
+    std::ranges::count_if(x.instances, [](auto& one) { return !one.healthy; }));
 }
 
 std::uint32_t disabled_in(const publication& x) {
   return static_cast<std::uint32_t>(
-    std::count_if(x.instances.begin(), x.instances.end(), [](auto& one) { return !one.enabled; }));
+    std::ranges::count_if(x.instances, [](auto& one) { return !one.enabled; }));
 }
 
 std::uint32_t unusable_in(const publication& x) {
-  return static_cast<std::uint32_t>(std::count_if(x.instances.begin(), x.instances.end(),
-                                                  [](auto& one) { return !is_usable(one); }));
+  return static_cast<std::uint32_t>(
+    std::ranges::count_if(x.instances, [](auto& one) { return !is_usable(one); }));
 }
 
 bool uses_grpc(const subscriber& x) { return is_connection(x.lease->client.kind); }
 
 std::ptrdiff_t offline_in(const override_table_ptr& x) {
-  return x ? std::count_if(x->begin(), x->end(), [](auto& y) { return !y.second->enabled; }) : 0;
+  return x ? std::ranges::count_if(*x, [](auto& y) { return !y.second->enabled; }) : 0;
 }
 
 void note_departure(service_view& x, const publication& gone) {

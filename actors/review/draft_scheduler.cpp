@@ -62,9 +62,8 @@ void draft_scheduler_state::on(const timer_fired& msg) {
 
 std::size_t draft_scheduler_state::scheduled_drafts() const {
   auto state = context->configs.reviews.get();
-  return static_cast<std::size_t>(
-    std::count_if(state->drafts.begin(), state->drafts.end(),
-                  [](auto& x) { return x.second->at == config_draft::stage::scheduled; }));
+  return static_cast<std::size_t>(std::ranges::count_if(
+    state->drafts, [](auto& x) { return x.second->at == config_draft::stage::scheduled; }));
 }
 
 std::string draft_scheduler_state::summary() const {

@@ -244,8 +244,7 @@ public:
 
   /// Whether a child with this key exists. Slow: checks every child.
   bool has(const Key& key) const {
-    return std::any_of(children_.begin(), children_.end(),
-                       [&](auto& x) { return x.second.key == key; });
+    return std::ranges::any_of(children_, [&](auto& x) { return x.second.key == key; });
   }
 
   /// Number of restarts of all children.
@@ -305,7 +304,7 @@ private:
           age < restart_expected_for
           || (age < failure_shown_for && children_.contains(x.second.actor)))
         all.push_back(&x);
-    std::sort(all.begin(), all.end(), [](auto* a, auto* b) { return a->second.at > b->second.at; });
+    std::ranges::sort(all, [](auto* a, auto* b) { return a->second.at > b->second.at; });
     all.resize(std::min(all.size(), listed_max));
     return all;
   }

@@ -19,7 +19,7 @@ std::vector<instance> exported_instances(const service_view& service) {
       all.push_back(std::move(x));
   });
   auto place = [](const instance& x) { return std::tie(x.ip, x.port, x.cluster_name.str()); };
-  std::stable_sort(all.begin(), all.end(), [&](auto& a, auto& b) { return place(a) < place(b); });
+  std::ranges::stable_sort(all, [&](auto& a, auto& b) { return place(a) < place(b); });
   all.erase(
     std::unique(all.begin(), all.end(), [&](auto& a, auto& b) { return place(a) == place(b); }),
     all.end());
@@ -31,11 +31,10 @@ std::vector<directory::stamped_view> followed_changes(std::vector<directory::sta
                                                       const std::vector<watch_pattern>& patterns) {
   std::erase_if(all, [&](auto& x) {
     auto key = x.second->key->view();
-    return !is_exported(key) || std::none_of(patterns.begin(), patterns.end(), [&](auto& one) {
-      return one.matches(key);
-    });
+    return !is_exported(key)
+           || std::ranges::none_of(patterns, [&](auto& one) { return one.matches(key); });
   });
-  std::sort(all.begin(), all.end(), [](auto& a, auto& b) { return a.first < b.first; });
+  std::ranges::sort(all, [](auto& a, auto& b) { return a.first < b.first; });
   return all;
 }
 

@@ -12,9 +12,7 @@ namespace nacre {
 namespace {
 
 bool is_same_list(const foreign_list& a, const foreign_list& b) {
-  auto same = [](auto& x, auto& y) {
-    return std::equal(x.begin(), x.end(), y.begin(), y.end(), same_instance);
-  };
+  auto same = [](auto& x, auto& y) { return std::ranges::equal(x, y, same_instance); };
   return a.left_out == b.left_out && same(a.instances, b.instances) && same(a.waiting, b.waiting);
 }
 

@@ -89,7 +89,7 @@ void site_follower_state::end_loading(steady_time now) {
   if (has_ended_loading || !context->sites.is_loading || settings != context->sites.settings.get())
     return;
   if (now - context->started.load() < loading_max
-      && !std::all_of(polls.begin(), polls.end(), [](auto& x) { return x.second->is_settled(); }))
+      && !std::ranges::all_of(polls, [](auto& x) { return x.second->is_settled(); }))
     return;
   has_ended_loading = true;
   auto done = std::make_shared<countdown>([node = context] { node->sites.is_loading = false; });
@@ -98,9 +98,8 @@ void site_follower_state::end_loading(steady_time now) {
 }
 
 std::string site_follower_state::summary() const {
-  auto stale = std::count_if(polls.begin(), polls.end(), [](auto& x) {
-    return x.second->status().age.freshness() == site_freshness::stale;
-  });
+  auto stale = std::ranges::count_if(
+    polls, [](auto& x) { return x.second->status().age.freshness() == site_freshness::stale; });
   return counted(polls.size(), "site") + ", " + std::to_string(stale) + " stale";
 }
 

@@ -19,8 +19,7 @@ write_configs config_writes::take() {
 }
 
 config_changes_ptr config_writes::confirm(std::uint64_t batch) {
-  auto found = std::find_if(unconfirmed_.begin(), unconfirmed_.end(),
-                            [&](auto& x) { return x.batch == batch; });
+  auto found = std::ranges::find_if(unconfirmed_, [&](auto& x) { return x.batch == batch; });
   if (found == unconfirmed_.end())
     return nullptr;
   auto changes = std::move(found->changes);

@@ -59,7 +59,7 @@ std::vector<fs::path> create_folders(const fs::path& folder) {
   std::error_code failed;
   for (auto next = folder; !next.empty() && !fs::exists(next, failed); next = next.parent_path())
     missing.push_back(next);
-  std::reverse(missing.begin(), missing.end());
+  std::ranges::reverse(missing);
   for (auto& next : missing) {
     fs::create_directory(next, failed);
     if (failed)

@@ -33,7 +33,7 @@ public:
           why && !is_reviewed)
         return {ec::review_refused, std::move(*why)};
     }
-    if (!std::all_of(x.reads.begin(), x.reads.end(), [&](auto& one) { return is_unchanged(one); })
+    if (!std::ranges::all_of(x.reads, [&](auto& one) { return is_unchanged(one); })
         || has_tag_twice(x))
       return {ec::config_conflict, "other changes keep getting in between, try again"};
     for (auto& address : x.new_addresses)

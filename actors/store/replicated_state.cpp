@@ -541,9 +541,8 @@ configs::result replicated_state::apply_config(configs::change x, const replicat
 void replicated_state::forget_old_sessions() {
   if (sessions_.size() <= sessions_max)
     return;
-  sessions_.erase(std::min_element(sessions_.begin(), sessions_.end(), [](auto& a, auto& b) {
-    return a.second.used_last < b.second.used_last;
-  }));
+  sessions_.erase(std::ranges::min_element(
+    sessions_, [](auto& a, auto& b) { return a.second.used_last < b.second.used_last; }));
 }
 
 std::vector<replicated::change> replicated_state::everything() const {

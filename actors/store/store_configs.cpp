@@ -156,8 +156,8 @@ std::vector<raft::member_id> store_state::content_sources(steady_time now) const
     return {};
   auto sources = members->content_sources(identity.group, now);
   // Its snapshot may arrive before its hello.
-  if (auto id = leader(); id != raft::nobody && id != identity.self
-                          && std::find(sources.begin(), sources.end(), id) == sources.end())
+  if (auto id = leader();
+      id != raft::nobody && id != identity.self && std::ranges::find(sources, id) == sources.end())
     sources.push_back(id);
   return sources;
 }

@@ -40,9 +40,7 @@ raft::membership without(raft::membership members, raft::member_id x) {
 void store_members::list(std::vector<std::string> addresses, std::set<std::string> gone,
                          const std::set<std::string>& removed, steady_time now) {
   listed_ = std::move(addresses);
-  auto is_unlisted = [this](auto& x) {
-    return !std::binary_search(listed_.begin(), listed_.end(), x.first);
-  };
+  auto is_unlisted = [this](auto& x) { return !std::ranges::binary_search(listed_, x.first); };
   for (auto& x : stores_) {
     x.second.was_gone = x.second.was_gone || gone_.count(x.first) != 0;
     if (!is_unlisted(x))
@@ -98,37 +96,34 @@ void store_members::note_address(const std::string& address, raft::member_id id)
 }
 
 std::string store_members::home_of(raft::member_id id) const {
-  auto found =
-    std::find_if(stores_.begin(), stores_.end(), [&](auto& x) { return x.second.id == id; });
+  auto found = std::ranges::find_if(stores_, [&](auto& x) { return x.second.id == id; });
   return found == stores_.end() ? std::string() : found->first;
 }
 
 std::string store_members::address_of(raft::member_id id) const {
   if (auto home = home_of(id); !home.empty())
     return home;
-  auto found =
-    std::find_if(senders_.begin(), senders_.end(), [&](auto& x) { return x.second == id; });
+  auto found = std::ranges::find_if(senders_, [&](auto& x) { return x.second == id; });
   if (found != senders_.end())
     return found->first;
-  auto absent =
-    std::find_if(absent_.begin(), absent_.end(), [&](auto& x) { return x.second.id == id; });
+  auto absent = std::ranges::find_if(absent_, [&](auto& x) { return x.second.id == id; });
   return absent == absent_.end() ? std::string() : absent->first;
 }
 
 bool store_members::any_keeps_something(steady_time now) const {
-  return std::any_of(stores_.begin(), stores_.end(),
-                     [&](auto& x) { return is_fresh(x.second, now) && !x.second.said.is_blank; });
+  return std::ranges::any_of(
+    stores_, [&](auto& x) { return is_fresh(x.second, now) && !x.second.said.is_blank; });
 }
 
 bool store_members::any_has_leader(steady_time now) const {
-  return std::any_of(stores_.begin(), stores_.end(), [&](auto& x) {
+  return std::ranges::any_of(stores_, [&](auto& x) {
     return is_fresh(x.second, now) && x.second.said.leader != raft::nobody;
   });
 }
 
 std::size_t store_members::reachable(steady_time now) const {
-  return static_cast<std::size_t>(std::count_if(stores_.begin(), stores_.end(),
-                                                [&](auto& x) { return is_fresh(x.second, now); }));
+  return static_cast<std::size_t>(
+    std::ranges::count_if(stores_, [&](auto& x) { return is_fresh(x.second, now); }));
 }
 
 bool store_members::hears_majority(steady_time now) const {
@@ -136,7 +131,7 @@ bool store_members::hears_majority(steady_time now) const {
 }
 
 bool store_members::stays(raft::member_id id, steady_time now) const {
-  return std::any_of(stores_.begin(), stores_.end(), [&](auto& x) {
+  return std::ranges::any_of(stores_, [&](auto& x) {
     return x.second.id == id && is_fresh(x.second, now) && !will_stop(x.second, now)
            && gone_.count(x.first) == 0;
   });
@@ -144,8 +139,8 @@ bool store_members::stays(raft::member_id id, steady_time now) const {
 
 std::size_t store_members::staying(const raft::membership& group, raft::member_id self,
                                    steady_time now) const {
-  auto count = std::count_if(group.voters.begin(), group.voters.end(),
-                             [&](raft::member_id x) { return x != self && stays(x, now); });
+  auto count = std::ranges::count_if(group.voters,
+                                     [&](raft::member_id x) { return x != self && stays(x, now); });
   return static_cast<std::size_t>(count);
 }
 
@@ -167,7 +162,7 @@ bool store_members::has_loaded(const known& x, const raft::log& log) const {
 }
 
 bool store_members::any_has_more(std::uint64_t group, steady_time now) const {
-  return std::any_of(stores_.begin(), stores_.end(), [&](auto& x) {
+  return std::ranges::any_of(stores_, [&](auto& x) {
     auto& contents = x.second.contents;
     return is_fresh(x.second, now) && x.second.group == group && !x.second.said.is_blank
            && !contents.is_loading && contents.missing < own_missing_;
@@ -181,7 +176,7 @@ std::vector<raft::member_id> store_members::content_sources(std::uint64_t group,
     if (is_fresh(x, now) && x.group == group && !x.said.is_blank && gone_.count(address) == 0)
       ranked.emplace_back(x.contents.is_loading, x.contents.missing, x.contents.lacks_history,
                           x.id);
-  std::sort(ranked.begin(), ranked.end());
+  std::ranges::sort(ranked);
   std::vector<raft::member_id> ids;
   ids.reserve(ranked.size());
   for (auto& x : ranked)
@@ -190,9 +185,8 @@ std::vector<raft::member_id> store_members::content_sources(std::uint64_t group,
 }
 
 bool store_members::all_lack_history(steady_time now) const {
-  auto lacking = std::count_if(stores_.begin(), stores_.end(), [&](auto& x) {
-    return is_fresh(x.second, now) && x.second.contents.lacks_history;
-  });
+  auto lacking = std::ranges::count_if(
+    stores_, [&](auto& x) { return is_fresh(x.second, now) && x.second.contents.lacks_history; });
   return static_cast<std::size_t>(lacking) + 1 >= listed_.size();
 }
 
@@ -239,9 +233,8 @@ std::string store_members::group_to_join(std::uint64_t own_group, steady_time no
   if (!holders_.empty())
     return data_elsewhere(own_group, now);
   auto size_of = [&](std::uint64_t group) {
-    return std::count_if(stores_.begin(), stores_.end(), [&](auto& x) {
-      return is_fresh(x.second, now) && x.second.group == group;
-    });
+    return std::ranges::count_if(
+      stores_, [&](auto& x) { return is_fresh(x.second, now) && x.second.group == group; });
   };
   auto own_size = 1 + size_of(own_group);
   for (auto& [address, x] : stores_) {
@@ -263,7 +256,7 @@ std::string store_members::data_elsewhere(std::uint64_t group, steady_time now) 
 }
 
 std::string store_members::rival(std::uint64_t own_group, steady_time now) const {
-  auto found = std::find_if(stores_.begin(), stores_.end(), [&](auto& x) {
+  auto found = std::ranges::find_if(stores_, [&](auto& x) {
     return is_fresh(x.second, now) && x.second.group != 0 && x.second.group != own_group
            && !x.second.said.is_blank;
   });
@@ -289,7 +282,7 @@ std::string store_members::rival_with_majority(std::uint64_t own_group) const {
 bool store_members::lacks_majority(const raft::membership& group, raft::member_id self,
                                    steady_time now) const {
   auto is_there = [&](raft::member_id x) { return x == self || !address_of(x).empty(); };
-  auto there = std::count_if(group.voters.begin(), group.voters.end(), is_there);
+  auto there = std::ranges::count_if(group.voters, is_there);
   return unknown_addresses(group, now) == 0
          && static_cast<std::size_t>(there) <= group.voters.size() / 2;
 }
@@ -365,7 +358,7 @@ std::optional<raft::membership> store_members::without_leavers(const raft::core&
   };
   auto self = leader.self();
   auto stay = staying(members, self, now) + (leaves ? 0 : 1);
-  bool any_stops = leaves || std::any_of(members.voters.begin(), members.voters.end(), stops);
+  bool any_stops = leaves || std::ranges::any_of(members.voters, stops);
   if (!any_stops || stay == 0 || stay > members.voters.size() / 2)
     return std::nullopt;
   for (auto id : members.voters)
@@ -410,7 +403,7 @@ std::size_t store_members::unknown_addresses(const raft::membership& members,
            && (x == stores_.end()
                || (!is_fresh(x->second, now) && !members.has_voter(x->second.id)));
   };
-  return static_cast<std::size_t>(std::count_if(listed_.begin(), listed_.end(), is_unknown));
+  return static_cast<std::size_t>(std::ranges::count_if(listed_, is_unknown));
 }
 
 /// A member is gone for good if its node has lost its disk and has a new id, or if it is at no
@@ -447,8 +440,8 @@ raft::member_id store_members::next_gone(const raft::core& leader, steady_time n
     auto known = leader.members().find(x);
     return known == leader.members().end() ? 0 : known->second.matched;
   };
-  auto last = std::min_element(homeless.begin(), homeless.end(),
-                               [&](auto a, auto b) { return matched(a) < matched(b); });
+  auto last =
+    std::ranges::min_element(homeless, [&](auto a, auto b) { return matched(a) < matched(b); });
   return is_homeless_for(*last, patience) ? *last : raft::nobody;
 }
 

@@ -75,7 +75,7 @@ void store_state::list_members() {
     if (x.left || x.dead)
       gone.insert(x.address);
   }
-  std::sort(addresses.begin(), addresses.end());
+  std::ranges::sort(addresses);
   std::set<std::string> removed;
   for (auto& x : view->removed())
     removed.insert(x.address);

@@ -181,8 +181,7 @@ raft::member_id store_state::best_successor() const {
   auto best = raft::nobody;
   auto in_service = nodes_for_clients(*context);
   auto serves = [&](const std::string& address) {
-    return std::any_of(in_service.begin(), in_service.end(),
-                       [&](auto& x) { return x.address == address; });
+    return std::ranges::any_of(in_service, [&](auto& x) { return x.address == address; });
   };
   // Without a successor, a stopping leader would leave the others to an election.
   std::tuple<bool, bool, std::uint64_t> best_rank;
@@ -249,8 +248,8 @@ bool store_state::is_needed(steady_time now) {
   bool any_answers = others > 0
                      || (leader() != raft::nobody && leader() != identity.self
                          && members->home_of(leader()).empty());
-  bool may_grow = std::any_of(group.learners.begin(), group.learners.end(),
-                              [&](auto id) { return members->stays(id, now); });
+  bool may_grow =
+    std::ranges::any_of(group.learners, [&](auto id) { return members->stays(id, now); });
   bool may_change = (may_grow || members->shrinks_on_stop()) && any_answers
                     && now - without_leader_since < outlasting_election(leaderless_patience)
                     && now - leaving.group_changed < outlasting_election(step_patience);

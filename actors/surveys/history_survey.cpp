@@ -57,7 +57,7 @@ std::vector<history_row> history_here(const node_context& context, const history
         rows.push_back(row_of(service, x));
   }
   // Changes of the same millisecond must stay in the order in which they happened.
-  std::stable_sort(rows.begin(), rows.end(), [](auto& a, auto& b) { return a.at_ms < b.at_ms; });
+  std::ranges::stable_sort(rows, [](auto& a, auto& b) { return a.at_ms < b.at_ms; });
   if (rows.size() > history_rows_max)
     rows.erase(rows.begin(), rows.end() - history_rows_max);
   return rows;
@@ -72,8 +72,7 @@ std::vector<history_row> merged_history(const std::vector<node_history>& nodes) 
   for (auto& x : nodes)
     for (auto& row : x.answer)
       rows.emplace_back(row, x.node);
-  std::stable_sort(rows.begin(), rows.end(),
-                   [](auto& a, auto& b) { return a.first.at_ms < b.first.at_ms; });
+  std::ranges::stable_sort(rows, [](auto& a, auto& b) { return a.first.at_ms < b.first.at_ms; });
   std::vector<found> all;
   auto subject = [](const history_row& x) {
     return std::tie(x.namespace_id, x.service, x.what, x.client, x.instances);

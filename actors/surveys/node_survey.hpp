@@ -43,7 +43,7 @@ public:
       return;
     auto answer = read_(std::move(*expected));
     std::lock_guard guard(lock_);
-    auto i = std::find_if(nodes_.begin(), nodes_.end(), [&](auto& x) { return x.node == node; });
+    auto i = std::ranges::find_if(nodes_, [&](auto& x) { return x.node == node; });
     if (i != nodes_.end())
       *i = {node, {}, std::move(answer)};
   }

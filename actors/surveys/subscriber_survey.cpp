@@ -15,7 +15,7 @@ bool before(const subscriber_row& a, const subscriber_row& b) {
 
 /// Sorts the rows and removes duplicates.
 void make_set(std::vector<subscriber_row>& rows) {
-  std::stable_sort(rows.begin(), rows.end(), before);
+  std::ranges::stable_sort(rows, before);
   auto same = [](const auto& a, const auto& b) { return a.identity() == b.identity(); };
   rows.erase(std::unique(rows.begin(), rows.end(), same), rows.end());
 }
@@ -34,7 +34,7 @@ std::string merged_subscribers(subscriber_survey::result nodes, const render_sub
   std::vector<subscriber_row> rows;
   std::set<std::string> incomplete;
   for (auto& x : nodes) {
-    std::move(x.answer.rows.begin(), x.answer.rows.end(), std::back_inserter(rows));
+    std::ranges::move(x.answer.rows, std::back_inserter(rows));
     if (!x.missing.empty() || x.answer.cut)
       incomplete.insert(x.node);
   }

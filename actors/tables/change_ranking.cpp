@@ -9,9 +9,9 @@ void change_ranking::add(const std::string& name, std::uint64_t changes) {
   std::lock_guard guard(lock_);
   names_[name] = changes;
   if (names_.size() > size_max)
-    names_.erase(std::min_element(names_.begin(), names_.end(), by_changes));
+    names_.erase(std::ranges::min_element(names_, by_changes));
   if (names_.size() == size_max)
-    lowest_ = std::min_element(names_.begin(), names_.end(), by_changes)->second;
+    lowest_ = std::ranges::min_element(names_, by_changes)->second;
 }
 
 std::map<std::string, std::uint64_t> change_ranking::all() const {

@@ -6,8 +6,7 @@ namespace nacre {
 
 void cluster_times::set(const shared_text& cluster, wall_time now) {
   constexpr std::size_t clusters_max = 32;
-  auto known =
-    std::find_if(times_.begin(), times_.end(), [&](auto& x) { return x.first == cluster; });
+  auto known = std::ranges::find_if(times_, [&](auto& x) { return x.first == cluster; });
   if (known != times_.end())
     times_.erase(known);
   else if (times_.size() == clusters_max)
@@ -16,8 +15,8 @@ void cluster_times::set(const shared_text& cluster, wall_time now) {
 }
 
 bool cluster_times::is_at(const shared_text& cluster, wall_time time) const {
-  return std::any_of(times_.begin(), times_.end(),
-                     [&](auto& x) { return x.first == cluster && x.second == time; });
+  return std::ranges::any_of(times_,
+                             [&](auto& x) { return x.first == cluster && x.second == time; });
 }
 
 std::optional<wall_time> cluster_times::latest_of(std::span<const std::string_view> wanted) const {

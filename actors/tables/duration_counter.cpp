@@ -20,7 +20,7 @@ std::uint64_t minute_of(steady_time now) {
 } // namespace
 
 void duration_counter::add(std::chrono::nanoseconds took, steady_time now) {
-  auto bucket = std::lower_bound(bounds.begin(), bounds.end(), took) - bounds.begin();
+  auto bucket = std::ranges::lower_bound(bounds, took) - bounds.begin();
   counts_[static_cast<std::size_t>(bucket)].fetch_add(1, std::memory_order_relaxed);
   sum_ns_.fetch_add(took.count(), std::memory_order_relaxed);
   auto us = std::chrono::duration_cast<std::chrono::microseconds>(took).count();
@@ -30,7 +30,7 @@ void duration_counter::add(std::chrono::nanoseconds took, steady_time now) {
 
 duration_counter::counts_type duration_counter::counts() const {
   counts_type result{};
-  std::copy(counts_.begin(), counts_.end(), result.begin());
+  std::ranges::copy(counts_, result.begin());
   return result;
 }
 

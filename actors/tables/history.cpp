@@ -148,7 +148,7 @@ std::vector<change_event> history_book::events(const service_key_view& service) 
   std::for_each(split, x.ring.end(), add);
   std::for_each(x.ring.begin(), split, add);
   // A node learns some changes late, for example when it starts.
-  std::stable_sort(result.begin(), result.end(), [](auto& a, auto& b) { return a.at < b.at; });
+  std::ranges::stable_sort(result, [](auto& a, auto& b) { return a.at < b.at; });
   return result;
 }
 
@@ -156,8 +156,8 @@ bool history_book::has_event(const service_key_view& service, wall_time at) cons
   std::lock_guard guard(lock_);
   auto known = entries_.find(service);
   return known != entries_.end()
-         && std::any_of(known->second.ring.begin(), known->second.ring.end(),
-                        [ms = to_ms(at)](auto& x) { return x.at_ms == ms; });
+         && std::ranges::any_of(known->second.ring,
+                                [ms = to_ms(at)](auto& x) { return x.at_ms == ms; });
 }
 
 bool history_book::had_instances(const service_key_view& service) const {
@@ -183,9 +183,8 @@ std::vector<std::pair<service_ref, change_event>> history_book::by_operators() c
   }
   auto result = events_in(std::move(copy));
   // A node learns some changes late, for example when it starts.
-  std::stable_sort(result.begin(), result.end(),
-                   [](auto& a, auto& b) { return a.second.at < b.second.at; });
-  std::reverse(result.begin(), result.end());
+  std::ranges::stable_sort(result, [](auto& a, auto& b) { return a.second.at < b.second.at; });
+  std::ranges::reverse(result);
   return result;
 }
 
@@ -233,7 +232,7 @@ history_book::find(const event_filter& is_wanted) const {
     }
     ++number;
   }
-  std::move(latest.begin(), latest.end(), std::back_inserter(result));
+  std::ranges::move(latest, std::back_inserter(result));
   return result;
 }
 

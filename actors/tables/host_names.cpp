@@ -48,7 +48,7 @@ name_match host_names::match_of(const namesakes& all) {
 }
 
 bool host_names::is_shared(const namesakes& all) {
-  return std::count_if(all.begin(), all.end(), [](auto& x) { return x.second; }) > 1;
+  return std::ranges::count_if(all, [](auto& x) { return x.second; }) > 1;
 }
 
 std::unique_lock<std::shared_mutex> host_names::lock_for_change() {
@@ -110,7 +110,7 @@ void host_names::remove(const service_key_view& service) {
 
 bool host_names::is_full_key(std::string_view key) const {
   auto last_label = key.substr(0, key.find('.'));
-  return std::count(key.begin(), key.end(), '.') >= 2
+  return std::ranges::count(key, '.') >= 2
          && (namespace_keys_.contains(last_label) || has_key_below(last_label));
 }
 
@@ -259,7 +259,7 @@ std::vector<ambiguous_name> host_names::ambiguous_names(std::size_t max, bool wi
     return all;
   for (auto i = services_.begin(); i != services_.end() && all.size() < max; ++i) {
     std::string_view key = i->first;
-    bool is_plain = std::count(key.begin(), key.end(), '.') == 2;
+    bool is_plain = std::ranges::count(key, '.') == 2;
     auto group = key.substr(0, key.rfind('.'));
     if (is_plain && group == clear_group)
       continue;

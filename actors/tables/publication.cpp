@@ -13,9 +13,7 @@ std::tuple<std::string_view, std::uint16_t, std::string_view> address_of(const i
 } // namespace
 
 bool same_publication(const publication& a, const publication& b) {
-  return a.lease == b.lease
-         && std::equal(a.instances.begin(), a.instances.end(), b.instances.begin(),
-                       b.instances.end(), same_instance);
+  return a.lease == b.lease && std::ranges::equal(a.instances, b.instances, same_instance);
 }
 
 std::uint32_t publication_checksum::operator()(const publication_ptr& x) const {
@@ -33,8 +31,8 @@ publication_addresses::publication_addresses(const publication& x) {
 }
 
 bool publication_addresses::meet(const publication& x) const {
-  return std::any_of(x.instances.begin(), x.instances.end(),
-                     [&](auto& one) { return known_.contains(address_of(one)); });
+  return std::ranges::any_of(x.instances,
+                             [&](auto& one) { return known_.contains(address_of(one)); });
 }
 
 bool publication_addresses::cover_most(const publication& x) const {

@@ -29,7 +29,7 @@ struct publication : boost::intrusive_ref_counter<publication, boost::thread_saf
 
   /// Whether all instances are healthy.
   bool healthy() const {
-    return std::all_of(instances.begin(), instances.end(), [](auto& x) { return x.healthy; });
+    return std::ranges::all_of(instances, [](auto& x) { return x.healthy; });
   }
 
   const lease_ptr lease;

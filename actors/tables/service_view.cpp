@@ -69,12 +69,12 @@ std::vector<source_address> current_addresses(const source_choice& x) {
     if (source.state != source_state::stale)
       for (auto& one : source.list->instances)
         all.emplace_back(one.ip, one.port);
-  std::sort(all.begin(), all.end());
+  std::ranges::sort(all);
   return all;
 }
 
 bool is_added(const source_choice& others, const instance& x) {
-  return std::binary_search(others.added.begin(), others.added.end(), &x, [](auto* a, auto* b) {
+  return std::ranges::binary_search(others.added, &x, [](auto* a, auto* b) {
     return std::tie(a->ip, a->port) < std::tie(b->ip, b->port);
   });
 }
@@ -112,7 +112,7 @@ namespace {
 std::vector<std::string_view> clusters_of(std::string_view text) {
   auto names = split(text, ',');
   std::erase(names, std::string_view());
-  std::sort(names.begin(), names.end());
+  std::ranges::sort(names);
   names.erase(std::unique(names.begin(), names.end()), names.end());
   return names;
 }
@@ -128,7 +128,7 @@ void drop_repeated(std::vector<selected_instance>& all) {
   };
   std::vector<std::size_t> order(all.size());
   std::iota(order.begin(), order.end(), 0);
-  std::sort(order.begin(), order.end(), less);
+  std::ranges::sort(order, less);
   std::vector<bool> repeated(all.size());
   for (std::size_t i = 1; i < order.size(); ++i)
     repeated[order[i]] = same_instance(all[order[i - 1]].effective, all[order[i]].effective);
@@ -161,7 +161,7 @@ selection_result service_view::select(const instance_selection& wanted,
       if (in_cluster(*x))
         result.instances.push_back({*x});
   auto is_healthy = [](const selected_instance& x) { return x.effective.healthy; };
-  auto healthy = std::count_if(result.instances.begin(), result.instances.end(), is_healthy);
+  auto healthy = std::ranges::count_if(result.instances, is_healthy);
   if (wanted.healthy_only)
     std::erase_if(result.instances, std::not_fn(is_healthy));
   // Protection needs stored metadata. Without instances, the ratio is NaN and the condition false.
@@ -201,7 +201,7 @@ const std::vector<std::string>& service_view::cluster_names() const {
 bool service_view::has_instances_in(std::string_view clusters) const {
   auto wanted = clusters.empty() ? std::vector<std::string_view>() : clusters_of(clusters);
   return wanted.empty() ? has_instances() : std::ranges::any_of(wanted, [this](auto name) {
-    return std::binary_search(cluster_names().begin(), cluster_names().end(), name);
+    return std::ranges::binary_search(cluster_names(), name);
   });
 }
 

@@ -110,8 +110,7 @@ public:
   /// Whether `get` would return the value without creating it, and without waiting.
   bool has(const Key& key) {
     std::lock_guard guard(lock_);
-    return std::any_of(entries_.begin(), entries_.end(),
-                       [&](const entry& x) { return x.is_kept && x.key == key; });
+    return std::ranges::any_of(entries_, [&](const entry& x) { return x.is_kept && x.key == key; });
   }
 
 private:

@@ -6,7 +6,7 @@
 namespace nacre {
 
 const site_status* site_view::find(std::string_view name) const {
-  auto i = std::find_if(sites.begin(), sites.end(), [&](auto& x) { return x.name == name; });
+  auto i = std::ranges::find_if(sites, [&](auto& x) { return x.name == name; });
   return i == sites.end() ? nullptr : &*i;
 }
 
@@ -125,8 +125,7 @@ bool site_table::has(const service_ref& service) const {
 }
 
 bool site_table::any_site_has(const service_ref& service) const {
-  return std::any_of(sites_.begin(), sites_.end(),
-                     [&](auto& x) { return x.second.all.contains(service); });
+  return std::ranges::any_of(sites_, [&](auto& x) { return x.second.all.contains(service); });
 }
 
 void site_table::count_use(const std::string& site, std::int64_t change) {

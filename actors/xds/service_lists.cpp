@@ -30,7 +30,7 @@ xds_content all_xds_clusters(const node_context& node, const xds_content* kept) 
   // All spellings of a shared name, because Envoy would delete the cluster that it uses.
   for (auto& x : node.discovery.names.services())
     names.push_back(host_name_of(x.service->view()).value_or("") + '.' + node.options.xds.suffix);
-  std::sort(names.begin(), names.end());
+  std::ranges::sort(names);
   names.erase(std::unique(names.begin(), names.end()), names.end());
   std::string bytes;
   for (auto& name : names)

@@ -90,7 +90,7 @@ void xds_catalog_state::set_watch(stream& x, const xds_watch& next) {
   auto id = next.stream;
   auto& wanted = *next.endpoints;
   for (auto& resource : *x.watch.endpoints)
-    if (!std::binary_search(wanted.begin(), wanted.end(), resource))
+    if (!std::ranges::binary_search(wanted, resource))
       unwatch_name(resource, id);
   for (auto& resource : wanted) {
     auto [place, is_new] = names.try_emplace(resource);

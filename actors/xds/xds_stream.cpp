@@ -12,7 +12,7 @@ namespace {
 constexpr std::size_t xds_endpoint_bytes_max = 1024 * 1024;
 
 bool has_name(const std::vector<std::string>& sorted, const std::string& name) {
-  return std::binary_search(sorted.begin(), sorted.end(), name);
+  return std::ranges::binary_search(sorted, name);
 }
 
 /// Lives until the connection has taken a response.
@@ -60,7 +60,7 @@ void xds_stream_state::subscribe(const std::string& type_url, xds_request reques
   auto& x = place->second;
   auto& names = *request.names;
   bool has_more = is_first || request.replaces_others || (request.wants_all && !x.wants_all)
-                  || !std::includes(x.names->begin(), x.names->end(), names.begin(), names.end());
+                  || !std::ranges::includes(*x.names, names);
   x.kind = xds_kind_of(type_url);
   x.names = std::move(request.names);
   x.wants_all = request.wants_all;

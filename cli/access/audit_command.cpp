@@ -44,8 +44,8 @@ std::vector<audit_entry> merged_entries(const std::vector<node_answer>& nodes, s
   for (auto& x : nodes)
     for (auto& entry : x.answer["entries"].elements())
       all.push_back({x.node, entry});
-  std::stable_sort(all.begin(), all.end(),
-                   [](auto& a, auto& b) { return integer(a.what["at"]) > integer(b.what["at"]); });
+  std::ranges::stable_sort(
+    all, [](auto& a, auto& b) { return integer(a.what["at"]) > integer(b.what["at"]); });
   all.resize(std::min(all.size(), limit));
   return all;
 }

@@ -11,7 +11,7 @@ std::optional<std::int64_t> future_time(std::string text, std::int64_t now_ms) {
   // Here, a duration needs a unit.
   if (auto span = parse_span(text); span && (text.back() < '0' || text.back() > '9'))
     return span->count() > 0 ? std::optional(now_ms + span->count()) : std::nullopt;
-  std::replace(text.begin(), text.end(), 'T', ' ');
+  std::ranges::replace(text, 'T', ' ');
   for (auto* format : {"%Y-%m-%d %H:%M:%S", "%Y-%m-%d %H:%M"}) {
     std::tm parts{};
     auto* end = strptime(text.c_str(), format, &parts);

@@ -82,8 +82,7 @@ std::vector<rate> rates(const counters& before, const counters& now, double seco
     if (grown > 0)
       result.push_back({name, grown / seconds});
   }
-  std::stable_sort(result.begin(), result.end(),
-                   [](auto& a, auto& b) { return a.per_second > b.per_second; });
+  std::ranges::stable_sort(result, [](auto& a, auto& b) { return a.per_second > b.per_second; });
   result.resize(std::min(result.size(), rows_max));
   return result;
 }

@@ -45,8 +45,7 @@ std::string addresses_of(const json_value& x) { return join_list(x.elements(), "
 
 text_table instances_table(const json_value& answer) {
   auto services = answer["services"].elements();
-  bool has_sites =
-    std::any_of(services.begin(), services.end(), [](auto& x) { return x["sites"].is_object(); });
+  bool has_sites = std::ranges::any_of(services, [](auto& x) { return x["sites"].is_object(); });
   auto with_site = [&](std::string site, text_table::cells row) {
     if (has_sites)
       row.insert(row.begin() + 1, std::move(site));

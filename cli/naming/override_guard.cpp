@@ -152,8 +152,8 @@ void override_guard::judge(const json_value& now) {
 
 override_failure override_guard::undo(const std::set<std::string>& urgent) {
   auto services = answer_["services"].elements();
-  std::stable_partition(services.begin(), services.end(),
-                        [&](auto& x) { return urgent.contains(service_name(x)); });
+  std::ranges::stable_partition(services,
+                                [&](auto& x) { return urgent.contains(service_name(x)); });
   auto steps = undo_steps(services);
   try {
     undo_together(call_, parameters_, steps);

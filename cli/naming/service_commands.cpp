@@ -87,8 +87,8 @@ void list_instances(call& c) {
   };
   auto is_avoided = [&, kept = sites["keptClusters"].elements()](const json_value& x) {
     return sites["hidesOwnInstances"].boolean() == true
-           && std::none_of(kept.begin(), kept.end(),
-                           [&](auto& name) { return cell(name) == cell(x["clusterName"]); });
+           && std::ranges::none_of(
+             kept, [&](auto& name) { return cell(name) == cell(x["clusterName"]); });
   };
   for (auto& x : answer.root()["data"].elements())
     add(x, "here", is_avoided(x) && state_of(x) == "healthy" ? "unused" : state_of(x));

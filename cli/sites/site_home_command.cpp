@@ -99,8 +99,7 @@ private:
   static std::vector<json_value> requests_of(const home_report& report) {
     auto all = report.groups;
     std::erase_if(all, [](auto& x) { return x["needsOwnRequest"].boolean() == false; });
-    std::stable_partition(all.begin(), all.end(),
-                          [](auto& x) { return cell(x["groupName"]) == all_groups; });
+    std::ranges::stable_partition(all, [](auto& x) { return cell(x["groupName"]) == all_groups; });
     return all;
   }
 

@@ -43,7 +43,7 @@ http2_call_ptr link_channel::take_call(int route) {
 }
 
 bool link_channel::is_known() const {
-  return std::any_of(links_.begin(), links_.end(), [](auto& x) {
+  return std::ranges::any_of(links_, [](auto& x) {
     auto link = x.lock();
     return link && link->is_proved();
   });

@@ -24,7 +24,7 @@ void append_part(std::string& text, std::string_view part) {
 std::string make_nonce() { return boost::algorithm::hex_lower(random_bytes(nonce_bytes)); }
 
 bool is_nonce(std::string_view text) {
-  return text.size() == 2 * nonce_bytes && std::all_of(text.begin(), text.end(), [](char c) {
+  return text.size() == 2 * nonce_bytes && std::ranges::all_of(text, [](char c) {
            return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
          });
 }

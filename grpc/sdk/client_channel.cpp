@@ -165,15 +165,13 @@ void client_channel::on_setup(const std::shared_ptr<connection_stream>& stream,
       return stream->finish({status_code::unavailable, "the node accepts no new connections"});
     }
   }
-  bool known =
-    std::any_of(streams_.begin(), streams_.end(), [&](auto& x) { return x.stream == stream; });
+  bool known = std::ranges::any_of(streams_, [&](auto& x) { return x.stream == stream; });
   if (!known)
     streams_.push_back({stream, module == "naming"});
   {
     std::lock_guard guard(lock_);
     has_streams_ = true;
-    takes_gzip_ =
-      std::all_of(streams_.begin(), streams_.end(), [](auto& x) { return x.stream->takes_gzip(); });
+    takes_gzip_ = std::ranges::all_of(streams_, [](auto& x) { return x.stream->takes_gzip(); });
     receiver_ = live_;
   }
   resume_waiting();
@@ -222,7 +220,7 @@ connection_ptr client_channel::open_connection_of(const setup_request& setup,
   auto& claimed = message.metadata().clientip();
   info.client_ip = claimed.empty() ? ip_ : loggable(claimed, claimed_address_max);
   // The history has names of users before an @, and a client must not pretend to be one.
-  std::replace(info.client_ip.begin(), info.client_ip.end(), '@', '?');
+  std::ranges::replace(info.client_ip, '@', '?');
   info.client_version = loggable(setup.client_version, text_max);
   info.tenant = shortened(setup.tenant, text_max);
   info.labels = shortened_labels(setup.labels);
@@ -270,7 +268,7 @@ void client_channel::end_streams(const std::string& why) {
 // --- requests to the client ---
 
 connection_stream& client_channel::stream_for_pushes() const {
-  auto naming = std::find_if(streams_.begin(), streams_.end(), [](auto& x) { return x.naming; });
+  auto naming = std::ranges::find_if(streams_, [](auto& x) { return x.naming; });
   return *(naming == streams_.end() ? streams_.begin() : naming)->stream;
 }
 

@@ -90,8 +90,7 @@ bool visit_needs(const access_rule& rule, const ai_request& x, const need_visito
 
 bool visit_needs(const access_rule& rule, const config_listen_request& x,
                  const need_visitor& visit) {
-  return std::all_of(x.configs.begin(), x.configs.end(),
-                     [&](auto& one) { return visit_needs(rule, one, visit); });
+  return std::ranges::all_of(x.configs, [&](auto& one) { return visit_needs(rule, one, visit); });
 }
 
 // --- the `caller_table` ---

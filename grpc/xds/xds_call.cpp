@@ -137,7 +137,7 @@ call_status xds_call::take(const wire::XdsRequest& request) {
   if (type_url.empty())
     return {status_code::invalid_argument, "the request has no type_url"};
   auto is_long = [](const std::string& x) { return x.size() > xds_name_bytes_max; };
-  if (is_long(type_url) || std::any_of(names.begin(), names.end(), is_long))
+  if (is_long(type_url) || std::ranges::any_of(names, is_long))
     return limit_reached("a name has more than " + std::to_string(xds_name_bytes_max) + " bytes");
   if (!requested_.contains(type_url) && requested_.size() == xds_types_max)
     return limit_reached("a stream has more than " + std::to_string(xds_types_max) + " types");
@@ -159,7 +159,7 @@ call_status xds_call::subscribe(const std::string& type_url, std::vector<std::st
   auto& last = requested_[type_url];
   last.has_named = last.has_named || !names.empty();
   bool wants_all = std::erase(names, "*") > 0 || !last.has_named;
-  std::sort(names.begin(), names.end());
+  std::ranges::sort(names);
   names.erase(std::unique(names.begin(), names.end()), names.end());
   if (last.names && *last.names == names && last.wants_all == wants_all)
     return {}; // an acknowledgement

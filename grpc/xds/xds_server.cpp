@@ -38,7 +38,7 @@ public:
   }
 
   bool is_known() const override {
-    return std::any_of(calls_.begin(), calls_.end(), [](auto& x) { return x->is_open(); });
+    return std::ranges::any_of(calls_, [](auto& x) { return x->is_open(); });
   }
 
   bool hold(std::size_t bytes) override {

@@ -75,8 +75,7 @@ std::vector<api_call> console_calls() {
   std::erase_if(calls, [](const api_call& x) {
     constexpr std::string_view kept[] = {"/v3/console/",  "/v3/auth/",    "/v1/auth/oidc/",
                                          "/v3/admin/ns/", "/nacre/admin", "/actuator/health"};
-    return std::none_of(std::begin(kept), std::end(kept),
-                        [&](auto prefix) { return x.path.starts_with(prefix); });
+    return std::ranges::none_of(kept, [&](auto prefix) { return x.path.starts_with(prefix); });
   });
   auto pages = console_start_pages();
   calls.insert(calls.end(), pages.begin(), pages.end());

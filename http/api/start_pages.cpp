@@ -130,7 +130,7 @@ std::optional<reply> console_start_page(http_call& c) {
 std::vector<api_call> admin_calls() {
   auto calls = all_calls();
   std::erase_if(calls, [](auto& x) { return !x.path.starts_with("/nacre/admin/"); });
-  std::sort(calls.begin(), calls.end(), [](auto& a, auto& b) {
+  std::ranges::sort(calls, [](auto& a, auto& b) {
     return std::tie(a.path, a.method) < std::tie(b.path, b.method);
   });
   return calls;

@@ -34,7 +34,7 @@ bool needs_unpacking(const http_call& c) { return !takes_gzip(c); }
 
 const console_file& find_file(const http_call& c, std::string_view path) {
   auto& files = *c.env.console;
-  return *std::find_if(files.begin(), files.end(), [&](auto& x) { return x.path == path; });
+  return *std::ranges::find_if(files, [&](auto& x) { return x.path == path; });
 }
 
 std::string unpacked(const console_file& x) {

@@ -114,8 +114,7 @@ void chart_sampler::read_requests(totals& x) const {
   };
   times_->http.for_each([&](std::string_view path, std::uint32_t result, const auto& times) {
     std::string name(name_of(static_cast<http_method>(result >> 16)));
-    bool waits = std::find(std::begin(waiting_paths), std::end(waiting_paths), path)
-                 != std::end(waiting_paths);
+    bool waits = std::ranges::find(waiting_paths, path) != std::end(waiting_paths);
     add(name.append(" ").append(path.empty() ? "NOT_FOUND" : path), times,
         (result & 0xffff) >= first_own_error, waits);
   });
@@ -152,8 +151,7 @@ std::vector<request_rate> chart_sampler::most_frequent(const totals& before, con
     if (count > 0)
       rates.push_back({name, count / seconds, x.slowest});
   }
-  std::stable_sort(rates.begin(), rates.end(),
-                   [](auto& a, auto& b) { return a.per_second > b.per_second; });
+  std::ranges::stable_sort(rates, [](auto& a, auto& b) { return a.per_second > b.per_second; });
   if (rates.size() > kinds_max)
     rates.resize(kinds_max);
   return rates;

@@ -271,7 +271,7 @@ std::string_view http_call::raw_source_ip() const { return told_source(request);
 std::string http_call::source_ip() const {
   auto from = shortened(told_source(request), 64); // the committed history stores it
   make_valid_utf8(from);
-  std::replace(from.begin(), from.end(), '@', '?'); // so that no proxy can pretend to be a user
+  std::ranges::replace(from, '@', '?'); // so that no proxy can pretend to be a user
   return from;
 }
 

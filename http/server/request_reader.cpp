@@ -60,8 +60,7 @@ std::string_view origin_form(std::string_view target) {
 }
 
 bool is_number(std::string_view text) {
-  return !text.empty()
-         && std::all_of(text.begin(), text.end(), [](char c) { return c >= '0' && c <= '9'; });
+  return !text.empty() && std::ranges::all_of(text, [](char c) { return c >= '0' && c <= '9'; });
 }
 
 unsigned status_for(const boost::beast::error_code& failed) {

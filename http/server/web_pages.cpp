@@ -55,7 +55,7 @@ std::string_view allowed_origin_of(const http_request& x, std::string_view allow
   if (x.origin.empty() || allowed.empty())
     return {};
   auto all = split(allowed, ',');
-  auto found = std::find(all.begin(), all.end(), x.origin);
+  auto found = std::ranges::find(all, x.origin);
   return found == all.end() ? std::string_view() : *found;
 }
 

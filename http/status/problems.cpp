@@ -103,7 +103,7 @@ public:
     add_certificate_problems(all_, node_, self_);
     check_limits();
     check_persistent_instances();
-    std::stable_partition(all_.begin(), all_.end(), [](auto& x) { return x.is_error; });
+    std::ranges::stable_partition(all_, [](auto& x) { return x.is_error; });
     return std::move(all_);
   }
 

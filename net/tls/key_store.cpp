@@ -100,9 +100,8 @@ key_store read_key_store(const tls_file& file, const std::string& password,
 }
 
 EVP_PKEY* find_key(const key_store& store, const tls_file& file, const std::string& alias) {
-  auto found = std::find_if(store.keys.begin(), store.keys.end(), [&](const auto& x) {
-    return alias.empty() || equals_ignore_case(x.alias, alias);
-  });
+  auto found = std::ranges::find_if(
+    store.keys, [&](const auto& x) { return alias.empty() || equals_ignore_case(x.alias, alias); });
   if (found == store.keys.end())
     throw file.unusable(alias.empty() ? "it contains no key, or the key has another password"
                                       : "it contains no key with the name " + alias

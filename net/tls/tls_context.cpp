@@ -89,8 +89,8 @@ void use_key_store(SSL_CTX* context, const tls_settings& settings) {
   auto file = key_store_of(settings);
   auto store = read_key_store(file, settings.key_store_password, settings.key_password);
   auto* key = find_key(store, file, settings.key_alias);
-  auto own = std::find_if(store.certificates.begin(), store.certificates.end(),
-                          [&](auto& x) { return X509_check_private_key(x.get(), key) == 1; });
+  auto own = std::ranges::find_if(
+    store.certificates, [&](auto& x) { return X509_check_private_key(x.get(), key) == 1; });
   if (own == store.certificates.end())
     throw file.unusable("it contains no certificate for its key");
   if (SSL_CTX_use_cert_and_key(context, own->get(), key, nullptr, 1) != 1)

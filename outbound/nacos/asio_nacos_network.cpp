@@ -48,8 +48,7 @@ std::vector<int> version_in(const nacos_page& x) {
 nacos_api api_of(const std::vector<int>& version) {
   if (version.empty() || version[0] > 2)
     return nacos_api::v3;
-  bool is_early = std::lexicographical_compare(
-    version.begin(), version.end(), first_with_batches.begin(), first_with_batches.end());
+  bool is_early = std::ranges::lexicographical_compare(version, first_with_batches);
   return !is_early ? nacos_api::v2 : version[0] == 2 ? nacos_api::v2_0 : nacos_api::v1;
 }
 

@@ -9,11 +9,11 @@ namespace nacre {
 
 bool access_state::has_role(std::string_view user, std::string_view role) const {
   auto i = roles.find(user);
-  return i != roles.end() && std::find(i->second.begin(), i->second.end(), role) != i->second.end();
+  return i != roles.end() && std::ranges::find(i->second, role) != i->second.end();
 }
 
 bool access_state::role_exists(std::string_view role) const {
-  return std::any_of(roles.begin(), roles.end(), [&](auto& x) { return has_role(x.first, role); });
+  return std::ranges::any_of(roles, [&](auto& x) { return has_role(x.first, role); });
 }
 
 bool access_state::has_several_admins() const {
@@ -116,7 +116,7 @@ complaint run(access_state& state, const add_permission& x, std::int64_t) {
   if (!state.role_exists(x.role))
     return "role " + x.role + " not found!";
   auto& known = state.permissions[x.role];
-  if (std::find(known.begin(), known.end(), x.what) != known.end())
+  if (std::ranges::find(known, x.what) != known.end())
     return std::nullopt;
   if (known.size() >= permissions_per_role_max)
     return too_many("permissions per role", permissions_per_role_max);
@@ -185,7 +185,7 @@ std::optional<std::string> check_name(std::string_view name) {
     return "is blank";
   if (utf16_length(name) > chars_max)
     return "has more than " + std::to_string(chars_max) + " characters";
-  if (std::any_of(name.begin(), name.end(), [](unsigned char x) { return x < ' ' || x == 0x7F; }))
+  if (std::ranges::any_of(name, [](unsigned char x) { return x < ' ' || x == 0x7F; }))
     return "contains a control character";
   return std::nullopt;
 }

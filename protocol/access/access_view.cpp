@@ -64,7 +64,7 @@ std::vector<const access_view::user*> access_view::entries_of_group(const std::s
 }
 
 bool lists_group(const std::vector<std::string>& names, const std::string& group, bool is_ldap) {
-  return std::any_of(names.begin(), names.end(), [&](auto& x) {
+  return std::ranges::any_of(names, [&](auto& x) {
     return is_ldap ? ldap_name_key(x) == ldap_name_key(group) : x == group;
   });
 }
@@ -85,7 +85,7 @@ std::vector<std::string> access_view::names_of(const outside_user& who) const {
   });
   auto [first, end] = names_by_account_.equal_range(who.account);
   for (auto i = first; i != end; ++i)
-    if (std::find(names.begin(), names.end(), i->second) == names.end())
+    if (std::ranges::find(names, i->second) == names.end())
       names.emplace_back(i->second);
   return names;
 }
@@ -142,7 +142,7 @@ access_view::outsider(std::string_view identity,
         add_entry(*entry);
       x.is_admin = x.is_admin || lists_group(admin_groups, group, is_ldap);
     }
-  std::sort(x.roles.begin(), x.roles.end());
+  std::ranges::sort(x.roles);
   x.roles.erase(std::unique(x.roles.begin(), x.roles.end()), x.roles.end());
   return x;
 }

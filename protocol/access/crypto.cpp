@@ -52,8 +52,8 @@ std::string padded_base64(std::string_view bytes) {
 
 std::string to_base64url(std::string_view bytes) {
   auto text = padded_base64(bytes);
-  std::replace(text.begin(), text.end(), '+', '-');
-  std::replace(text.begin(), text.end(), '/', '_');
+  std::ranges::replace(text, '+', '-');
+  std::ranges::replace(text, '/', '_');
   return text.substr(0, text.find('='));
 }
 

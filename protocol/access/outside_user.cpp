@@ -21,7 +21,7 @@ constexpr std::size_t other_names_max = 8;
 
 void keep_valid_names(std::vector<std::string>& names) {
   std::erase_if(names, [](auto& x) { return !is_valid_outside_name(x); });
-  std::sort(names.begin(), names.end());
+  std::ranges::sort(names);
   names.erase(std::unique(names.begin(), names.end()), names.end());
 }
 
@@ -55,8 +55,7 @@ bool is_bare_label(const access_state& state, std::string_view name) {
 
 bool is_valid_outside_name(std::string_view name) {
   return !is_blank(name) && name.size() <= outside_name_bytes_max && is_valid_utf8(name)
-         && std::none_of(name.begin(), name.end(),
-                         [](unsigned char x) { return x < ' ' || x == 0x7F; });
+         && std::ranges::none_of(name, [](unsigned char x) { return x < ' ' || x == 0x7F; });
 }
 
 bool has_outside_prefix(std::string_view name) {

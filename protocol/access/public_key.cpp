@@ -42,8 +42,7 @@ constexpr signature_method signature_methods[] = {
 };
 
 const signature_method* find_signature_method(std::string_view name) {
-  auto* found = std::find_if(std::begin(signature_methods), std::end(signature_methods),
-                             [&](auto& x) { return x.name == name; });
+  auto* found = std::ranges::find_if(signature_methods, [&](auto& x) { return x.name == name; });
   return found == std::end(signature_methods) ? nullptr : found;
 }
 

@@ -41,9 +41,8 @@ bool read_rights::may_read_configs_of(std::string_view namespace_id) const {
 bool read_rights::has_permission_in(std::string_view namespace_id) const {
   if (is_unlimited_ || !user_)
     return is_unlimited_;
-  return std::any_of(user_->grants.begin(), user_->grants.end(), [&](auto& role) {
-    return std::any_of(role->begin(), role->end(),
-                       [&](auto& x) { return x.resource.reaches(namespace_id); });
+  return std::ranges::any_of(user_->grants, [&](auto& role) {
+    return std::ranges::any_of(*role, [&](auto& x) { return x.resource.reaches(namespace_id); });
   });
 }
 

@@ -96,7 +96,7 @@ std::optional<std::string> check_resource(std::string_view resource) {
   // permission that would allow something else.
   if (auto at = resource.find_first_of("\\^|?+()[]{}"); at != resource.npos)
     return std::string("the resource contains '") + resource[at] + "', but only * is special";
-  if (std::any_of(resource.begin(), resource.end(), [](unsigned char c) { return c < ' '; }))
+  if (std::ranges::any_of(resource, [](unsigned char c) { return c < ' '; }))
     return "the resource contains a control character";
   return std::nullopt;
 }

@@ -63,8 +63,8 @@ std::string sign(std::string_view text, std::string_view key, const algorithm& h
 
 bool is_signed(std::string_view text, std::string_view signature, const algorithm& how,
                const std::vector<std::string>& keys) {
-  return std::any_of(keys.begin(), keys.end(),
-                     [&](auto& key) { return same_secret(signature, sign(text, key, how)); });
+  return std::ranges::any_of(
+    keys, [&](auto& key) { return same_secret(signature, sign(text, key, how)); });
 }
 
 } // namespace
@@ -89,8 +89,8 @@ bool has_nacos_header(std::string_view token) {
 std::string make_token_key() { return random_bytes(token_key_bytes_min); }
 
 std::string make_token(const token_claims& claims, std::string_view key) {
-  auto& how = *std::find_if(std::begin(algorithms), std::end(algorithms),
-                            [&](auto& x) { return key.size() >= x.key_bytes_min; });
+  auto& how =
+    *std::ranges::find_if(algorithms, [&](auto& x) { return key.size() >= x.key_bytes_min; });
   json_writer body;
   body.begin_object().field("sub", claims.user).field("exp", claims.expires_s);
   if (claims.issued_s)

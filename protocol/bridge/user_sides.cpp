@@ -79,13 +79,13 @@ public:
       if (!there.contains(x))
         only_in_nacre(x);
     }
-    std::sort(steps_.synced.begin(), steps_.synced.end());
+    std::ranges::sort(steps_.synced);
     return std::move(steps_);
   }
 
 private:
   bool was_synced(const access_item& x) const {
-    return std::binary_search(synced_.begin(), synced_.end(), x.digest());
+    return std::ranges::binary_search(synced_, x.digest());
   }
 
   bool has_copied_password(const std::string& user) const {

@@ -33,8 +33,7 @@ void take_details(config_version& version, const config_details& changed,
 config_version* version_for(const publish& x, config_entry& entry) {
   if (x.gray.empty())
     return &entry.formal;
-  auto known = std::find_if(entry.grays.begin(), entry.grays.end(),
-                            [&](auto& gray) { return gray.name == x.gray; });
+  auto known = std::ranges::find_if(entry.grays, [&](auto& gray) { return gray.name == x.gray; });
   if (known == entry.grays.end() && entry.grays.size() >= grays_max)
     return nullptr;
   if (known == entry.grays.end())

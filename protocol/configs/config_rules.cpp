@@ -34,7 +34,7 @@ constexpr std::string_view ai_groups[] = {"mcp-server-versions", "mcp-server", "
                                           "mcp-resources",       "agent",      "agent-version"};
 
 bool has_only_name_characters(std::string_view text) {
-  return std::all_of(text.begin(), text.end(), [](unsigned char c) {
+  return std::ranges::all_of(text, [](unsigned char c) {
     return std::isalnum(c) || c == '_' || c == '-' || c == '.' || c == ':';
   });
 }
@@ -110,7 +110,7 @@ complaint check_config_key(const config_key& x) {
 }
 
 complaint check_config_details(std::string_view group, const config_details& x) {
-  bool is_ai = std::find(std::begin(ai_groups), std::end(ai_groups), group) != std::end(ai_groups);
+  bool is_ai = std::ranges::find(ai_groups, group) != std::end(ai_groups);
   auto app_max = is_ai ? ai_name_chars_max : app_name_chars_max;
   auto tag_max = tag_chars_max + (is_ai ? ai_name_chars_max : 0);
   if (auto app = x.find("appName"); app != x.end() && utf16_length(app->second) > app_max)
@@ -179,15 +179,15 @@ std::string md5_of_version(const config_entry* entry, std::string_view gray) {
 }
 
 std::string known_type(std::string_view type) {
-  auto found = std::find(std::begin(types), std::end(types), type);
+  auto found = std::ranges::find(types, type);
   return std::string(found == std::end(types) ? "text" : *found);
 }
 
 std::string type_by_name(std::string_view data_id) {
   auto dot = data_id.rfind('.');
   std::string extension(dot == data_id.npos ? std::string_view() : data_id.substr(dot + 1));
-  std::transform(extension.begin(), extension.end(), extension.begin(),
-                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  std::ranges::transform(extension, extension.begin(),
+                         [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
   if (extension == "yml")
     return "yaml";
   if (extension == "htm")

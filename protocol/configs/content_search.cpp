@@ -62,7 +62,7 @@ std::optional<found_line> content_search::line_in(std::string_view content) cons
   auto line = content.substr(begin, content.find('\n', begin) - begin);
   if (line.ends_with('\r'))
     line.remove_suffix(1);
-  auto lines_before = std::count(before.begin(), before.end(), '\n');
+  auto lines_before = std::ranges::count(before, '\n');
   return found_line{part_around(line, place - begin, place - begin + wanted_.size()),
                     static_cast<std::size_t>(lines_before) + 1};
 }

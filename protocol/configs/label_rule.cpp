@@ -31,7 +31,7 @@ bool any_rule_part(std::string_view text, std::string_view separator, Predicate 
 /// A name or a value of a label. It has no characters that look like an operator, such as `!=`.
 bool is_rule_word(std::string_view x) {
   return !x.empty() && x.size() <= rule_word_bytes_max && x.find_first_of("=,&|!<>()*\"'") == x.npos
-         && std::none_of(x.begin(), x.end(), [](unsigned char c) { return c <= ' '; });
+         && std::ranges::none_of(x, [](unsigned char c) { return c <= ' '; });
 }
 
 bool is_rule_condition(std::string_view x) {
@@ -43,7 +43,7 @@ bool is_rule_condition(std::string_view x) {
 bool meets_condition(std::string_view condition, const metadata_map& labels) {
   auto equals = condition.find('=');
   auto name = trim(condition.substr(0, equals));
-  return std::any_of(labels.begin(), labels.end(), [&](auto& label) {
+  return std::ranges::any_of(labels, [&](auto& label) {
     return name_in_rules(label.first) == name
            && any_rule_part(condition.substr(equals + 1), ",",
                             [&](auto value) { return value == label.second; });
@@ -55,7 +55,7 @@ complaint check_gray_name(std::string_view name) {
     return std::isalnum(c) || c == '_' || c == '-' || c == '.' || c == ':';
   };
   if (name.empty() || name.size() > gray_name_chars_max
-      || !std::all_of(name.begin(), name.end(), is_allowed_in_name))
+      || !std::ranges::all_of(name, is_allowed_in_name))
     return "invalid grayName: it needs 1 to " + std::to_string(gray_name_chars_max)
            + " letters, digits and _ - . :";
   if (name == beta_name || name.starts_with(tag_prefix))

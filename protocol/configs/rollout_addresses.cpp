@@ -15,7 +15,7 @@ bool is_rollout_address(std::string_view text) {
     return may_start(c) || c == '.' || c == '_' || c == '-' || c == '%';
   };
   return !text.empty() && text.size() <= bytes_max && may_start(text.front())
-         && std::all_of(text.begin(), text.end(), may_follow);
+         && std::ranges::all_of(text, may_follow);
 }
 
 address_set read_addresses(std::string_view list) {

@@ -33,12 +33,12 @@ const gray_version* version_of(const metadata_map& labels, const config_entry& e
 
 bool lists_client(std::string_view clients, std::string_view ip) {
   auto listed = split(clients, ',');
-  if (std::any_of(listed.begin(), listed.end(), [&](auto x) { return trim(x) == ip; }))
+  if (std::ranges::any_of(listed, [&](auto x) { return trim(x) == ip; }))
     return true;
   if (clients.find('/') == clients.npos)
     return false;
   auto address = parse_ip_address(ip);
-  return address && std::any_of(listed.begin(), listed.end(), [&](auto x) {
+  return address && std::ranges::any_of(listed, [&](auto x) {
            auto network = network_list::parse(trim(x));
            return network && network->contains(*address);
          });

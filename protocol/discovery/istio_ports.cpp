@@ -107,8 +107,7 @@ std::vector<std::uint16_t> ports_by_use(const service_targets& some) {
   ports.reserve(counts.size());
   for (auto& x : counts)
     ports.push_back(x.first);
-  std::stable_sort(ports.begin(), ports.end(),
-                   [&](auto a, auto b) { return counts[a] > counts[b]; });
+  std::ranges::stable_sort(ports, [&](auto a, auto b) { return counts[a] > counts[b]; });
   return ports;
 }
 

@@ -22,7 +22,7 @@ bool is_kubernetes_value(std::string_view x) {
   auto is_allowed = [&](char c) { return is_plain(c) || c == '-' || c == '_' || c == '.'; };
   return x.empty()
          || (x.size() <= chars_max && is_plain(x.front()) && is_plain(x.back())
-             && std::all_of(x.begin(), x.end(), is_allowed));
+             && std::ranges::all_of(x, is_allowed));
 }
 
 bool is_kubernetes_key(std::string_view x) {

@@ -9,7 +9,7 @@ namespace nacre {
 
 std::string with_hyphens(std::string_view text) {
   std::string result(text);
-  std::replace(result.begin(), result.end(), '_', '-');
+  std::ranges::replace(result, '_', '-');
   return result;
 }
 

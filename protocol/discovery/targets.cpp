@@ -52,13 +52,13 @@ std::optional<service_target> target_of(const instance& x) {
   if (!is_host_name(with_hyphens(host))) // names of containers often have underscores
     return std::nullopt;
   target.host.resize(host.size());
-  std::transform(host.begin(), host.end(), target.host.begin(), ascii_lower);
+  std::ranges::transform(host, target.host.begin(), ascii_lower);
   return target;
 }
 
 service_targets make_targets(std::vector<service_target> all) {
   auto place = [](const service_target& x) { return std::tie(x.address, x.host, x.port); };
-  std::sort(all.begin(), all.end(), [&](const service_target& a, const service_target& b) {
+  std::ranges::sort(all, [&](const service_target& a, const service_target& b) {
     if (place(a) != place(b))
       return place(a) < place(b);
     return std::tie(b.weight_hundredths, a.cluster.str(), a.metadata.map())

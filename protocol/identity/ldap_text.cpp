@@ -31,8 +31,8 @@ filled_ldap_pattern(std::string_view pattern,
                     std::initializer_list<std::pair<std::string_view, std::string>> values) {
   std::string result;
   while (!pattern.empty()) {
-    auto* found = std::find_if(values.begin(), values.end(),
-                               [&](auto& x) { return pattern.starts_with(x.first); });
+    auto* found =
+      std::ranges::find_if(values, [&](auto& x) { return pattern.starts_with(x.first); });
     bool is_placeholder = found != values.end();
     result += is_placeholder ? std::string_view(found->second) : pattern.substr(0, 1);
     pattern.remove_prefix(is_placeholder ? found->first.size() : 1);
@@ -131,11 +131,11 @@ bool is_class_of_people(std::string_view object_class) {
 std::vector<std::string> stored_names(const ldap_options& opts, std::string_view typed,
                                       std::string_view dn, std::vector<std::string> stored) {
   auto is_typed = [wanted = folded_case(typed)](auto& x) { return folded_case(x) == wanted; };
-  if (std::none_of(stored.begin(), stored.end(), is_typed))
+  if (std::ranges::none_of(stored, is_typed))
     return {};
   // The name in the distinguished name is the one that the directory itself uses.
-  std::sort(stored.begin(), stored.end());
-  std::stable_partition(stored.begin(), stored.end(), [&, key = ldap_name_key(dn)](auto& x) {
+  std::ranges::sort(stored);
+  std::ranges::stable_partition(stored, [&, key = ldap_name_key(dn)](auto& x) {
     return key.starts_with(ldap_name_key(opts.user_attribute() + '=' + escaped_for_dn(x) + ','));
   });
   if (!opts.case_sensitive)

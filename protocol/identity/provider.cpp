@@ -44,8 +44,7 @@ read_discovery(std::string_view json, std::string_view issuer, bool allows_http)
   }
   auto methods = root["token_endpoint_auth_methods_supported"].elements();
   auto supports = [&](std::string_view name) {
-    return std::any_of(methods.begin(), methods.end(),
-                       [&](auto& method) { return method.string() == name; });
+    return std::ranges::any_of(methods, [&](auto& method) { return method.string() == name; });
   };
   x.wants_secret_in_form = supports("client_secret_post") && !supports("client_secret_basic");
   return x;

@@ -52,7 +52,7 @@ std::string_view check_audience(const json_value& claims, const oidc_options& op
   constexpr std::string_view other_audience = "token has another audience";
   auto audience = claim_texts(claims["aud"]);
   auto is_listed = [&](const std::string& x) {
-    return std::find(audience.begin(), audience.end(), x) != audience.end();
+    return std::ranges::find(audience, x) != audience.end();
   };
   auto party = claims["azp"].string();
   if (use == token_use::kind::id)
@@ -122,7 +122,7 @@ std::string_view check_provider_claims(const json_value& claims, const oidc_opti
 std::variant<std::string, std::string_view>
 verify_provider_token(std::string_view token, const std::vector<public_key>& keys,
                       const oidc_options& opts, std::int64_t now_s, token_use use) {
-  if (token.size() > provider_token_bytes_max || std::count(token.begin(), token.end(), '.') != 2)
+  if (token.size() > provider_token_bytes_max || std::ranges::count(token, '.') != 2)
     return invalid_provider_token;
   auto first = token.find('.');
   auto last = token.rfind('.');
@@ -147,7 +147,7 @@ verify_provider_token(std::string_view token, const std::vector<public_key>& key
     return "token is an ID token, expected an access token"sv;
   auto key_id = header.root()["kid"].string();
   auto signature = from_base64(token.substr(last + 1)).value_or("");
-  if (std::none_of(keys.begin(), keys.end(), [&](auto& key) {
+  if (std::ranges::none_of(keys, [&](auto& key) {
         return (!key_id || key.id().empty() || key.id() == key_id)
                && key.verifies(algorithm, token.substr(0, last), signature);
       }))

@@ -23,20 +23,20 @@ bool is_visible(char c) { return c > 0x20 && c < 0x7F; }
 /// RFC 7230 §3.2.6
 bool is_token(std::string_view text) {
   constexpr std::string_view delimiters = "\"(),/:;<=>?@[\\]{}";
-  return !text.empty() && std::all_of(text.begin(), text.end(), [&](char c) {
+  return !text.empty() && std::ranges::all_of(text, [&](char c) {
     return is_visible(c) && delimiters.find(c) == delimiters.npos;
   });
 }
 
 bool has_control(std::string_view text) {
-  return std::any_of(text.begin(), text.end(),
-                     [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7F; });
+  return std::ranges::any_of(
+    text, [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7F; });
 }
 
 bool is_own_header(std::string_view name) {
-  return starts_with_ignore_case(name, "Proxy-")
-         || std::any_of(own_headers.begin(), own_headers.end(),
-                        [&](auto own) { return equals_ignore_case(name, own); });
+  return starts_with_ignore_case(name, "Proxy-") || std::ranges::any_of(own_headers, [&](auto own) {
+           return equals_ignore_case(name, own);
+         });
 }
 
 std::string_view trim_blanks(std::string_view text) {
@@ -70,7 +70,7 @@ complaint check_path(std::string_view path) {
     return illegal("its path should not exceed " + std::to_string(path_bytes_max) + " bytes");
   if (path.front() != '/')
     return illegal("its path should begin with '/'");
-  if (!std::all_of(path.begin(), path.end(), is_visible))
+  if (!std::ranges::all_of(path, is_visible))
     return illegal("its path should have visible ASCII characters only");
   return std::nullopt;
 }

@@ -19,13 +19,13 @@ namespace {
 constexpr std::size_t entry_bytes_max = 512;
 
 bool is_host(std::string_view text) {
-  return !text.empty() && std::all_of(text.begin(), text.end(), [](unsigned char c) {
+  return !text.empty() && std::ranges::all_of(text, [](unsigned char c) {
     return std::isalnum(c) != 0 || c == '.' || c == '-' || c == '_';
   });
 }
 
 bool is_ipv6(std::string_view text) {
-  return text.find(':') != text.npos && std::all_of(text.begin(), text.end(), [](unsigned char c) {
+  return text.find(':') != text.npos && std::ranges::all_of(text, [](unsigned char c) {
            return std::isxdigit(c) != 0 || c == ':' || c == '.' || c == '%';
          });
 }
@@ -80,8 +80,8 @@ std::string normalized_host(std::string_view host) {
   char buffer[INET_ADDRSTRLEN];
   if (inet_aton(name.c_str(), &ip) == 1) // like the resolver, reads 127.1 as 127.0.0.1
     return inet_ntop(AF_INET, &ip, buffer, sizeof buffer);
-  std::transform(name.begin(), name.end(), name.begin(),
-                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  std::ranges::transform(name, name.begin(),
+                         [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
   return name;
 }
 
@@ -116,7 +116,7 @@ member_list parse_member_list(std::string_view text, std::uint16_t default_port)
         list.unreadable.push_back(shortened(entry, 64));
     }
   }
-  std::sort(list.addresses.begin(), list.addresses.end());
+  std::ranges::sort(list.addresses);
   std::set<std::string> seen;
   std::erase_if(list.addresses,
                 [&](const auto& x) { return !seen.insert(normalized_address(x)).second; });

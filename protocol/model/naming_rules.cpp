@@ -40,7 +40,7 @@ unsigned class_of(char c) { return classes[static_cast<unsigned char>(c)]; }
 
 /// Whether every character belongs to one of these classes.
 bool all_are(std::string_view text, unsigned allowed) {
-  return std::all_of(text.begin(), text.end(), [=](char c) { return class_of(c) & allowed; });
+  return std::ranges::all_of(text, [=](char c) { return class_of(c) & allowed; });
 }
 
 /// Whether a CJK character (U+4E00 to U+9FA5) starts at `i`.
@@ -139,7 +139,7 @@ complaint check_name_sizes(const checked_names& names) {
 complaint check_clusters_size(std::string_view clusters, std::size_t names_max) {
   constexpr std::size_t name_bytes_max = 64 * 3; // of 64 characters
   if (clusters.size() <= names_max * (name_bytes_max + 1)
-      && static_cast<std::size_t>(std::count(clusters.begin(), clusters.end(), ',')) < names_max)
+      && static_cast<std::size_t>(std::ranges::count(clusters, ',')) < names_max)
     return std::nullopt;
   return "Param 'clusters' is illegal, it should name no more than " + std::to_string(names_max)
          + " clusters.";

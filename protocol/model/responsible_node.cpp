@@ -14,7 +14,7 @@ std::size_t distro_hash(std::string_view tag) {
 
 responsible_nodes::responsible_nodes(std::vector<std::string> addresses)
   : ring_(std::move(addresses)) {
-  std::sort(ring_.begin(), ring_.end());
+  std::ranges::sort(ring_);
   ring_.erase(std::unique(ring_.begin(), ring_.end()), ring_.end());
 }
 

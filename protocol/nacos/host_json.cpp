@@ -13,7 +13,7 @@ namespace {
 bool needs_escape(char c) { return static_cast<unsigned char>(c) < 0x20 || c == '"' || c == '\\'; }
 
 void append_text(std::string& out, std::string_view text) {
-  if (std::none_of(text.begin(), text.end(), needs_escape)) {
+  if (std::ranges::none_of(text, needs_escape)) {
     out.append(1, '"').append(text).append(1, '"');
     return;
   }

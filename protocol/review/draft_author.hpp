@@ -17,7 +17,7 @@ template <class Draft>
 bool is_author(const Draft& x, const access_view::user& who) {
   if (are_comparable(x.author_account, who.account))
     return x.author_account == who.account;
-  return x.author == who.name || std::count(who.names.begin(), who.names.end(), x.author) > 0;
+  return x.author == who.name || std::ranges::count(who.names, x.author) > 0;
 }
 
 /// Whether the user is certainly another person than the author. Another account with the same name
@@ -29,7 +29,7 @@ bool is_second_person(const Draft& x, const access_view::user& who) {
   names.insert(names.end(), {who.name, login.name, label_of(login)});
   names.insert(names.end(), login.other_names.begin(), login.other_names.end());
   auto author = folded_case(x.author);
-  return !is_author(x, who) && std::none_of(names.begin(), names.end(), [&](auto& name) {
+  return !is_author(x, who) && std::ranges::none_of(names, [&](auto& name) {
     auto own = folded_case(name);
     return own == author
            || (!x.author_account.empty() && x.author == name_with_account(name, x.author_account));

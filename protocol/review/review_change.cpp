@@ -197,7 +197,7 @@ private:
     for (auto& [id, x] : state_.drafts)
       if (!x->is_open())
         closed.push_back(x);
-    std::sort(closed.begin(), closed.end(), [](auto& a, auto& b) {
+    std::ranges::sort(closed, [](auto& a, auto& b) {
       return std::pair(a->changed_ms, a->id) > std::pair(b->changed_ms, b->id);
     });
     draft_amount newer;

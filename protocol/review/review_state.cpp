@@ -5,9 +5,8 @@
 namespace nacre {
 
 bool review_state::exempts_anywhere(const std::string& user) const {
-  return std::any_of(policies.begin(), policies.end(), [&](auto& x) {
-    return std::count(x.second.exempt_users.begin(), x.second.exempt_users.end(), user) > 0;
-  });
+  return std::ranges::any_of(
+    policies, [&](auto& x) { return std::ranges::count(x.second.exempt_users, user) > 0; });
 }
 
 configs::change as_config_change(proposal x) {

@@ -24,11 +24,10 @@ std::vector<ranked_source> rank(std::vector<foreign_source>& sources,
   all.reserve(sources.size());
   for (auto& x : sources)
     all.push_back({&x});
-  std::stable_sort(all.begin(), all.end(),
-                   [](auto& a, auto& b) { return a.source->state < b.source->state; });
+  std::ranges::stable_sort(all, [](auto& a, auto& b) { return a.source->state < b.source->state; });
   for (auto& x : all) {
     for (auto& one : x.source->list->instances)
-      if (!std::binary_search(taken.begin(), taken.end(), source_address(one.ip, one.port)))
+      if (!std::ranges::binary_search(taken, source_address(one.ip, one.port)))
         x.instances.push_back(&one);
     x.source->counted = static_cast<std::uint32_t>(x.instances.size());
     x.source->listed = 0;
@@ -37,7 +36,7 @@ std::vector<ranked_source> rank(std::vector<foreign_source>& sources,
       break;
     for (auto* one : x.instances)
       taken.emplace_back(one->ip, one->port);
-    std::sort(taken.begin(), taken.end());
+    std::ranges::sort(taken);
   }
   return all;
 }
@@ -57,7 +56,7 @@ std::uint32_t count_usable(std::vector<own_instance> own) {
 std::vector<ranked_source> without_evacuations(const source_choice& x,
                                                std::vector<ranked_source> all) {
   std::erase_if(all, [](auto& one) { return one.source->state == source_state::stale; });
-  std::sort(all.begin(), all.end(), [](auto& a, auto& b) { return a.source < b.source; });
+  std::ranges::sort(all, [](auto& a, auto& b) { return a.source < b.source; });
   auto total = x.own_usable;
   for (auto& one : all)
     total += one.source->counted;
@@ -78,7 +77,7 @@ void keep_clusters(source_choice& x, const std::vector<own_instance>& own,
   for (auto& one : own)
     if (one.is_usable && served.insert(one.cluster).second && x.hides_own)
       x.kept_clusters.emplace_back(one.cluster);
-  std::sort(x.kept_clusters.begin(), x.kept_clusters.end());
+  std::ranges::sort(x.kept_clusters);
   for (auto& from : without_evacuations(x, ranked))
     for (auto* one : from.instances)
       if (!served.contains(one->cluster_name)) {
@@ -101,11 +100,11 @@ std::string_view to_string(source_state x) {
 }
 
 bool source_choice::hides(std::string_view cluster) const {
-  return hides_own && !std::binary_search(kept_clusters.begin(), kept_clusters.end(), cluster);
+  return hides_own && !std::ranges::binary_search(kept_clusters, cluster);
 }
 
 void choose_sources(source_choice& x, std::vector<own_instance> own) {
-  std::sort(own.begin(), own.end(), [](auto& a, auto& b) { return a.address < b.address; });
+  std::ranges::sort(own, [](auto& a, auto& b) { return a.address < b.address; });
   std::vector<source_address> registered;
   registered.reserve(own.size());
   for (auto& one : own)
@@ -138,7 +137,7 @@ void choose_sources(source_choice& x, std::vector<own_instance> own) {
     keep_clusters(x, own, ranked);
   x.hides_own =
     std::ranges::any_of(own, [&](auto& one) { return one.is_enabled && x.hides(one.cluster); });
-  std::sort(x.added.begin(), x.added.end(), [](auto* a, auto* b) {
+  std::ranges::sort(x.added, [](auto* a, auto* b) {
     return std::tie(a->ip, a->port, a->cluster_name.str())
            < std::tie(b->ip, b->port, b->cluster_name.str());
   });
@@ -157,8 +156,8 @@ bool same_for_callers(const source_choice* a, const source_choice* b) {
   auto first = added_by(a);
   auto second = added_by(b);
   return (a && a->hides_own) == (b && b->hides_own)
-         && std::equal(first.begin(), first.end(), second.begin(), second.end(),
-                       [](auto* x, auto* y) { return x == y || same_instance(*x, *y); });
+         && std::ranges::equal(first, second,
+                               [](auto* x, auto* y) { return x == y || same_instance(*x, *y); });
 }
 
 } // namespace nacre

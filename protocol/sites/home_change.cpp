@@ -67,10 +67,9 @@ public:
     if (state_.exceptions.size() > mirrors_max)
       return too_many(mirrors_max, "groups with another home than their namespace");
     while (state_.pasts.size() > pasts_max)
-      state_.pasts.erase(
-        std::min_element(state_.pasts.begin(), state_.pasts.end(), [](auto& a, auto& b) {
-          return a.second->changed_at < b.second->changed_at;
-        }));
+      state_.pasts.erase(std::ranges::min_element(state_.pasts, [](auto& a, auto& b) {
+        return a.second->changed_at < b.second->changed_at;
+      }));
     return std::nullopt;
   }
 

@@ -106,9 +106,8 @@ feed_reader::feed_reader(const followed_site& site, param_check checks)
 }
 
 bool feed_reader::follows(const service_key_view& service) const {
-  return is_exported(service) && std::any_of(patterns_.begin(), patterns_.end(), [&](auto& x) {
-           return x.matches(service);
-         });
+  return is_exported(service)
+         && std::ranges::any_of(patterns_, [&](auto& x) { return x.matches(service); });
 }
 
 service_ref feed_reader::service_of(const json_value& list) const {

@@ -13,7 +13,7 @@ std::string site_name_problem(std::string_view name) {
   constexpr std::size_t chars_max = 32;
   auto is_allowed = [](unsigned char one) { return std::isalnum(one) || one == '-'; };
   if (name.empty() || name.size() > chars_max || name.starts_with('-')
-      || !std::all_of(name.begin(), name.end(), is_allowed))
+      || !std::ranges::all_of(name, is_allowed))
     return "the name of a site has 1 to 32 letters, digits and hyphens";
   return name == this_site ? "the name here stands for this site. Choose another one" : "";
 }
@@ -33,7 +33,7 @@ std::optional<min_rule> min_rule::parse(std::string_view text) {
 }
 
 const followed_site* site_state::find(std::string_view name) const {
-  auto i = std::find_if(followed.begin(), followed.end(), [&](auto& x) { return x.name == name; });
+  auto i = std::ranges::find_if(followed, [&](auto& x) { return x.name == name; });
   return i == followed.end() ? nullptr : &*i;
 }
 
@@ -49,7 +49,7 @@ min_rule site_state::min_of(const service_key_view& service) const {
 }
 
 bool site_state::follows_services() const {
-  return std::any_of(followed.begin(), followed.end(), [](auto& x) { return !x.patterns.empty(); });
+  return std::ranges::any_of(followed, [](auto& x) { return !x.patterns.empty(); });
 }
 
 bool is_written_by_providers(std::string_view group) {

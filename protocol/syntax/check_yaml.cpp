@@ -39,7 +39,7 @@ bool may_be_no_string(std::string_view plain) {
      "NO",   "on",   "On",   "ON",    "off",   "Off",   "OFF", "null", "Null", "NULL"});
   return plain.empty()
          || std::string_view("0123456789+-.~").find(plain[0]) != std::string_view::npos
-         || std::find(words.begin(), words.end(), plain) != words.end();
+         || std::ranges::find(words, plain) != words.end();
 }
 
 /// Whether Spring reads an empty value with this tag.

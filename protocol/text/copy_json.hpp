@@ -47,8 +47,7 @@ with_members(const json_value& object,
   json_writer out;
   out.begin_object();
   for (auto& member : object.members())
-    if (std::none_of(changes.begin(), changes.end(),
-                     [&](auto& x) { return x.first == member.first; }))
+    if (std::ranges::none_of(changes, [&](auto& x) { return x.first == member.first; }))
       copy_json(out.key(member.first), member.second);
   for (auto& [key, json] : changes)
     if (!json.empty())

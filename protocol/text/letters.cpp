@@ -148,9 +148,8 @@ constexpr capital_run capital_runs[] = {
 char32_t small_letter_of(char32_t x) {
   if (x < capital_runs[0].first)
     return x >= 'A' && x <= 'Z' ? x - 'A' + 'a' : x;
-  auto& run = *(std::partition_point(std::begin(capital_runs), std::end(capital_runs),
-                                     [x](auto& one) { return one.first <= x; })
-                - 1);
+  auto& run =
+    *(std::ranges::partition_point(capital_runs, [x](auto& one) { return one.first <= x; }) - 1);
   std::uint32_t offset = x - run.first;
   return offset % run.step == 0 && offset / run.step < run.count ? run.first_small + offset : x;
 }

@@ -63,7 +63,7 @@ std::optional<reply> has_permission(http_call& c) {
   auto& all = c.context().access.table.now().view.state().permissions;
   auto found = all.find(role);
   bool exists =
-    found != all.end() && std::any_of(found->second.begin(), found->second.end(), [&](auto& x) {
+    found != all.end() && std::ranges::any_of(found->second, [&](auto& x) {
       return x.resource == wanted.resource && (x.action == "rw" || x.action == wanted.action);
     });
   return result_reply(exists ? "true" : "false");

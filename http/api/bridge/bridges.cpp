@@ -36,7 +36,7 @@ bridge_link read_link(const http_call& c) {
   auto is_allowed = [](char one) {
     return std::isalnum(static_cast<unsigned char>(one)) || one == '-';
   };
-  if (x.name.size() > name_chars_max || !std::all_of(x.name.begin(), x.name.end(), is_allowed))
+  if (x.name.size() > name_chars_max || !std::ranges::all_of(x.name, is_allowed))
     refuse_parameter("the name of a bridge has at most 32 letters, digits and hyphens");
   for (auto server : split(c.optional("servers"), ',')) {
     auto text = trim(server);

@@ -128,8 +128,8 @@ largest_groups(const std::vector<connection_ptr>& all, steady_time now) {
       group.ips.insert(x->info.client_ip);
   }
   std::vector<std::pair<group_name, client_group>> sorted(groups.begin(), groups.end());
-  std::stable_sort(sorted.begin(), sorted.end(),
-                   [](auto& a, auto& b) { return a.second.clients > b.second.clients; });
+  std::ranges::stable_sort(sorted,
+                           [](auto& a, auto& b) { return a.second.clients > b.second.clients; });
   return sorted;
 }
 

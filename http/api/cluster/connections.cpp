@@ -29,7 +29,7 @@ std::optional<reply> move_connection(http_call& c) {
   std::string to(c.optional("to"));
   if (to.empty())
     to = client_shares(0, others).next()->address;
-  if (std::none_of(others.begin(), others.end(), [&](auto& x) { return x.address == to; }))
+  if (std::ranges::none_of(others, [&](auto& x) { return x.address == to; }))
     return report_or_error({ec::illegal_value, "'to' must be another node that is ready"});
   caf::anon_send(client->actor.get(), request_to_move(node, to));
   return json_reply(R"({"done":true})");
@@ -125,7 +125,7 @@ std::vector<node_load> reported_loads(const http_call& c) {
   auto loads = loads_of_others(c.context());
   std::erase_if(loads, [](auto& x) { return !x.clients; });
   loads.push_back({c.own_address(), 0, c.context().connections.table.size(), true});
-  std::sort(loads.begin(), loads.end(), [](auto& a, auto& b) { return a.address < b.address; });
+  std::ranges::sort(loads, [](auto& a, auto& b) { return a.address < b.address; });
   return loads;
 }
 

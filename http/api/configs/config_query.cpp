@@ -131,8 +131,7 @@ bool needs_disk(const http_call& c) {
   // All versions, as finding the right one would take longer.
   auto must_read = [&](const config_version& x) { return x && !recent_content(c.context(), x); };
   return must_read(entry->formal)
-         || std::any_of(entry->grays.begin(), entry->grays.end(),
-                        [&](auto& gray) { return must_read(gray.version); });
+         || std::ranges::any_of(entry->grays, [&](auto& gray) { return must_read(gray.version); });
 }
 
 } // namespace nacre

@@ -17,9 +17,8 @@ bool matches(std::string_view text, std::string_view wanted, bool is_pattern) {
 bool has_any(std::string_view text, std::string_view wanted) {
   auto others = split(wanted, ',');
   auto all = split(text, ',');
-  return std::any_of(all.begin(), all.end(), [&](auto x) {
-    return std::find(others.begin(), others.end(), x) != others.end();
-  });
+  return std::ranges::any_of(all,
+                             [&](auto x) { return std::ranges::find(others, x) != others.end(); });
 }
 
 } // namespace

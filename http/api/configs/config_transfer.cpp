@@ -156,7 +156,7 @@ void apply_policy(const http_call& c, existing policy, std::vector<configs::publ
     return c.context().configs.table.find(x.key) != nullptr;
   };
   if (policy == existing::abort)
-    if (auto first = std::find_if(all.begin(), all.end(), exists); first != all.end()) {
+    if (auto first = std::ranges::find_if(all, exists); first != all.end()) {
       report.failed.emplace_back(first->key, it_exists);
       for (auto i = first + 1; i != all.end(); ++i)
         report.skipped.push_back(i->key);
@@ -332,7 +332,7 @@ clone_selection read_clone_selection(const http_call& c) {
   std::string ids;
   for (auto& item : body.root().elements())
     ids.append(text(item, "cfgId", "configId")).append(",");
-  if (static_cast<std::size_t>(std::count(ids.begin(), ids.end(), ',')) > archive_files_max)
+  if (static_cast<std::size_t>(std::ranges::count(ids, ',')) > archive_files_max)
     refuse_value(c, "a clone can have at most " + std::to_string(archive_files_max)
                       + " configurations");
   struct source {

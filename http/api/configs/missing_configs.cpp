@@ -86,8 +86,8 @@ std::string missing_json(const missing_query& x) {
     return !x.namespace_id.empty() && one.key.namespace_id != x.namespace_id
            && one.meant.namespace_id != x.namespace_id;
   });
-  std::stable_partition(all.begin(), all.end(),
-                        [](auto& one) { return one.why != missing_config::cause::unknown; });
+  std::ranges::stable_partition(
+    all, [](auto& one) { return one.why != missing_config::cause::unknown; });
   json_writer out;
   out.begin_object().field("total", all.size()).key("configs").begin_array();
   for (std::size_t i = 0; i < std::min(all.size(), listed_max); ++i)

@@ -50,7 +50,7 @@ std::vector<const import_step*> imported_rights(const std::vector<import_step>& 
   for (auto& x : steps)
     if (has_changed_data(x) && (x.kind == "user" || x.kind == "role" || x.kind == "permission"))
       all.push_back(&x);
-  std::stable_partition(all.begin(), all.end(), [](auto* x) { return x->name == admin_role; });
+  std::ranges::stable_partition(all, [](auto* x) { return x->name == admin_role; });
   return all;
 }
 

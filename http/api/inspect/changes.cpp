@@ -69,8 +69,7 @@ public:
   std::vector<listed_change> run() {
     find_changed_services();
     find_changed_configs();
-    std::stable_sort(found_.begin(), found_.end(),
-                     [](auto& a, auto& b) { return a.at_ms > b.at_ms; });
+    std::ranges::stable_sort(found_, [](auto& a, auto& b) { return a.at_ms > b.at_ms; });
     if (found_.size() > limit_)
       found_.resize(limit_);
     return std::move(found_);

@@ -32,8 +32,8 @@ std::string_view subject_of(std::string_view log_name) {
 
 std::string lower(std::string_view text) {
   std::string result(text);
-  std::transform(text.begin(), text.end(), result.begin(),
-                 [](unsigned char x) { return static_cast<char>(std::tolower(x)); });
+  std::ranges::transform(text, result.begin(),
+                         [](unsigned char x) { return static_cast<char>(std::tolower(x)); });
   return result;
 }
 

@@ -115,8 +115,7 @@ std::string status_figures(const http_call& c) {
 }
 
 std::string status_text(const std::vector<problem>& problems, std::string_view figures) {
-  bool is_healthy =
-    std::none_of(problems.begin(), problems.end(), [](auto& x) { return x.is_error; });
+  bool is_healthy = std::ranges::none_of(problems, [](auto& x) { return x.is_error; });
   json_writer out;
   out.begin_object().field("healthy", is_healthy).key("problems").begin_array();
   for (auto& x : problems)
@@ -135,7 +134,7 @@ std::optional<reply> show_status(http_call& c) {
     statuses.push_back({self, own.root()});
     auto all = with_problems_of_peers(problems, peers, leads_here);
     std::ranges::move(auth_differences(statuses), std::back_inserter(all));
-    std::stable_partition(all.begin(), all.end(), [](auto& x) { return x.is_error; });
+    std::ranges::stable_partition(all, [](auto& x) { return x.is_error; });
     return status_text(all, figures);
   });
 }

@@ -149,7 +149,7 @@ std::vector<selected_instance> selected_in_v3(const http_call& c, const service_
   auto clusters = c.text("clusterName", "");
   auto known = cluster_names(view);
   for (auto cluster : split(clusters, ','))
-    if (!std::binary_search(known.begin(), known.end(), cluster))
+    if (!std::ranges::binary_search(known, cluster))
       refuse_not_found(c, "cluster " + shortened(cluster, 64));
   return view.select({clusters, c.flag("healthyOnly", false), false}).instances;
 }
@@ -231,7 +231,7 @@ std::optional<reply> list_instances_v1(http_call& c) {
   auto [page, size] = read_spring_page(c);
   auto view = find_or_refuse(c, *service);
   auto names = cluster_names(*view);
-  if (!std::binary_search(names.begin(), names.end(), cluster))
+  if (!std::ranges::binary_search(names, cluster))
     refuse_not_found(c, "cluster " + cluster);
   auto all = view->select({cluster, false, false}).instances;
   json_writer out;

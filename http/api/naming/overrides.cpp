@@ -132,7 +132,7 @@ std::vector<override_plan> plans_of(const override_task& x, std::string& site,
         if (view && x.covers(*service) && !named.contains(service))
           consider(view);
       });
-  std::sort(plans.begin(), plans.end(), [](auto& a, auto& b) { return a.service < b.service; });
+  std::ranges::sort(plans, [](auto& a, auto& b) { return a.service < b.service; });
   return plans;
 }
 
@@ -208,7 +208,7 @@ std::string report(const std::vector<override_plan>& plans, const override_task&
 
 /// The result of a request whose changes have these results.
 outcome result_of(const std::vector<outcome>& changes, const std::string& json) {
-  auto failed = std::count_if(changes.begin(), changes.end(), [](auto& x) { return !x.ok(); });
+  auto failed = std::ranges::count_if(changes, [](auto& x) { return !x.ok(); });
   if (failed == 0)
     return {ec::none, json};
   auto result = first_error(changes);

@@ -96,8 +96,7 @@ std::string site_with_instance(const service_view& service, std::string_view add
     return {};
   for (auto& source : service.foreign->sources) {
     auto& all = source.list->instances;
-    if (std::any_of(all.begin(), all.end(),
-                    [&](auto& x) { return is_address_of(address, x.ip, x.port); }))
+    if (std::ranges::any_of(all, [&](auto& x) { return is_address_of(address, x.ip, x.port); }))
       return source.list->site;
   }
   return {};

@@ -72,9 +72,7 @@ private:
   }
 
   bool shares_a_server(const followed_site& other) const {
-    return std::find_first_of(other.servers.begin(), other.servers.end(), site_.servers.begin(),
-                              site_.servers.end())
-           != other.servers.end();
+    return std::ranges::find_first_of(other.servers, site_.servers) != other.servers.end();
   }
 
   void ask(const std::string& target, void (site_preview::*take)(const json_value&)) {
@@ -235,7 +233,7 @@ bool keeps_clusters(std::string_view site, const service_view& view) {
 }
 
 void write_moved(json_writer& out, std::string_view key, std::vector<moved_service> all) {
-  std::sort(all.begin(), all.end(), [](auto& a, auto& b) {
+  std::ranges::sort(all, [](auto& a, auto& b) {
     return std::pair(b.there - b.elsewhere, a.key) < std::pair(a.there - a.elsewhere, b.key);
   });
   out.key(key).begin_object().field("count", all.size()).key("services").begin_array();
