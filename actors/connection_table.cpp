@@ -41,7 +41,7 @@ void connection_table::remove(std::string_view id) {
 
 void connection_table::set_moved(connection& x) {
   std::lock_guard guard(lock_);
-  if (x.moved || by_id_.find(x.info.id) == by_id_.end())
+  if (x.moved || !by_id_.contains(x.info.id))
     return;
   x.moved = true;
   ++moved_;

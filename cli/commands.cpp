@@ -11,7 +11,7 @@ namespace {
 command_table by_subject(const command_table& table) {
   std::vector<std::string> subjects;
   for (auto& x : table)
-    if (std::ranges::find(subjects, x.subject) == subjects.end())
+    if (!std::ranges::contains(subjects, x.subject))
       subjects.push_back(x.subject);
   command_table result;
   for (auto& subject : subjects)

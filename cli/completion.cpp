@@ -75,8 +75,7 @@ std::string cases_of_choices(const command_table& table, const std::string& befo
 std::string commands_with_file(const command_table& table) {
   std::string result;
   for (auto& x : table)
-    if (std::ranges::any_of(x.arguments,
-                            [](auto& one) { return one.name.find("FILE") != one.name.npos; }))
+    if (std::ranges::any_of(x.arguments, [](auto& one) { return one.name.contains("FILE"); }))
       result += (result.empty() ? "" : "|") + quoted(x.name) + "*";
   return result;
 }

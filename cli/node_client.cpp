@@ -52,7 +52,7 @@ std::string reason_in(const std::string& body) {
 /// Nacos uses one text for a missing login, an unknown user and a wrong password.
 std::string refusal_in(const std::string& body) {
   auto reason = reason_in(body);
-  bool is_login = reason == phrases::no_login || reason.find(phrases::no_login_v3) != reason.npos;
+  bool is_login = reason == phrases::no_login || reason.contains(phrases::no_login_v3);
   return is_login ? "unknown user or wrong password" : reason;
 }
 
@@ -65,7 +65,7 @@ std::string with_force_option(std::string reason) {
 }
 
 /// No login would help with a change of a mirror.
-bool is_about_login(std::string_view reason) { return reason.find(mirror_refusal) == reason.npos; }
+bool is_about_login(std::string_view reason) { return !reason.contains(mirror_refusal); }
 
 /// The code of an error in a result object, or 0.
 double error_code(const std::string& body) {
@@ -77,7 +77,7 @@ double error_code(const std::string& body) {
 /// A proxy also answers with 404, for any path that it doesn't know.
 bool reports_missing(std::string_view path, const http_answer& answer) {
   auto code = error_code(answer.body);
-  if (std::ranges::find(codes_of_missing, code) != std::end(codes_of_missing))
+  if (std::ranges::contains(codes_of_missing, code))
     return true;
   json_answer text(answer.body);
   bool is_own_error = text.root().size() == 1 && text.root()["error"].string();
@@ -96,7 +96,7 @@ bool confirms_change(std::string_view path, const std::string& body) {
 /// Whether a request can be repeated, because it changes nothing.
 bool is_read(std::string_view method, std::string_view path, const fields& parameters) {
   return method == "GET" || path == login_path
-         || std::ranges::count(parameters, fields::value_type("preview", "true")) > 0;
+         || std::ranges::contains(parameters, fields::value_type("preview", "true"));
 }
 
 bool is_refusal(const http_answer& x) { return x.status == 401 || x.status == 403; }
@@ -106,9 +106,9 @@ std::string hint_for(const server& node, std::string_view problem) {
   if (problem.starts_with("certificate verify failed"))
     return ". If it was issued by a private CA, see --ca-file in nacre context add --help";
   // Alerts with which servers refuse the certificate of a client, or the lack of one.
-  if (problem.find(" alert ") != problem.npos
-      && (problem.find("certificate") != problem.npos || problem.find("unknown ca") != problem.npos
-          || problem.find("handshake failure") != problem.npos))
+  if (problem.contains(" alert ")
+      && (problem.contains("certificate") || problem.contains("unknown ca")
+          || problem.contains("handshake failure")))
     return ". It demands a certificate that it trusts, see --cert-file in nacre context add --help";
   return node.doubt.empty() ? "" : "; " + node.doubt;
 }
@@ -168,7 +168,7 @@ void node_client::give_up_node() {
 bool node_client::renew_login(const http_answer& refusal) {
   if (node().user.empty())
     return node().read_credential();
-  auto names = [&](const char* phrase) { return refusal.body.find(phrase) != std::string::npos; };
+  auto names = [&](const char* phrase) { return refusal.body.contains(phrase); };
   if (!names(phrases::token_expired) && !names(phrases::token_invalid))
     return false;
   node().authorization.clear();
@@ -305,8 +305,8 @@ http_answer node_client::ask(http_query query) {
     } catch (const std::runtime_error& failed) {
       std::string problem = failed.what();
       // TLS 1.3 reports a refused certificate only after the request was sent.
-      bool may_have_arrived = dynamic_cast<const unanswered_request*>(&failed) != nullptr
-                              && problem.find(" alert ") == problem.npos;
+      bool may_have_arrived =
+        dynamic_cast<const unanswered_request*>(&failed) != nullptr && !problem.contains(" alert ");
       auto hint = hint_for(node(), problem);
       give_up_node();
       if (may_have_arrived && !changes_nothing)

@@ -87,7 +87,7 @@ bool asks_node(const command& what, const words& line) {
 }
 
 void check_choice(const command& what, const option& x, const std::string& value) {
-  if (x.choices.empty() || std::ranges::find(x.choices, value) != x.choices.end())
+  if (x.choices.empty() || std::ranges::contains(x.choices, value))
     return;
   auto known = join_list(x.choices, ", ");
   refuse(what, x.long_name() + " can't be " + in_quotes(value) + ", expected one of " + known);

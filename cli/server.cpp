@@ -25,7 +25,7 @@ std::string value_of(const parsed& options, const std::string& name) {
 }
 
 bool is_this_machine(const std::string& host) {
-  return is_loopback_host(host) || std::ranges::count(system_addresses().own, host) > 0;
+  return is_loopback_host(host) || std::ranges::contains(system_addresses().own, host);
 }
 
 std::optional<std::uint16_t> port_in(const std::string& text) {

@@ -93,8 +93,7 @@ bool is_about(const option_row& row, std::string_view topic) {
   auto begins_so = [&](const std::string& name) { return canonical_key(name).starts_with(wanted); };
   auto names = environment_names(row);
   return row.flag == topic || row.flag == "--" + std::string(topic)
-         || std::ranges::any_of(row.keys, begins_so)
-         || std::ranges::find(names, topic) != names.end();
+         || std::ranges::any_of(row.keys, begins_so) || std::ranges::contains(names, topic);
 }
 
 /// Rejects an unknown argument. If it is not an option, it may be a misplaced secret, so the

@@ -149,7 +149,7 @@ installed_service read_unit(const std::vector<fs::path>& files) {
   auto variables = variables_of(settings);
   auto line = line_of(value_of("ExecStart", ""), variables);
   auto has_specifier = [](auto& x) {
-    return x.first == "EnvironmentFile" && x.second.find('%') != std::string::npos;
+    return x.first == "EnvironmentFile" && x.second.contains('%');
   };
   return {.start = {std::move(line), std::move(variables), value_of("WorkingDirectory", "/")},
           .user = value_of("User", "root"),

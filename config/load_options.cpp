@@ -109,16 +109,16 @@ const option_row& row_of(std::string_view key) { return *rows_by_key().at(canoni
 /// these checks, a service called `server` would set the port, and one called `nacre` would cause
 /// warnings.
 bool is_link_url(std::string_view name, std::string_view value) {
-  return name.ends_with("_PORT") && value.find("://") != value.npos;
+  return name.ends_with("_PORT") && value.contains("://");
 }
 
 bool is_service_link(std::string_view name, std::string_view value) {
   auto port = name.find("_PORT_");
   bool is_port = port != name.npos && name.find_first_of("0123456789", port) == port + 6;
   bool is_docker_link =
-    name.find("_ENV_") != name.npos || (name.ends_with("_NAME") && value.starts_with('/'));
+    name.contains("_ENV_") || (name.ends_with("_NAME") && value.starts_with('/'));
   return is_link_url(name, value) || is_port || is_docker_link || name.ends_with("_SERVICE_HOST")
-         || name.find("_SERVICE_PORT") != name.npos;
+         || name.contains("_SERVICE_PORT");
 }
 
 bool is_empty(std::string_view value) { return without_quotes(trimmed(value)).empty(); }
@@ -150,7 +150,7 @@ void extend_identity(options& values) {
 
 /// Empty if the key for tokens can be used, or is not set.
 std::string_view token_key_flaw(std::string_view key) {
-  if (std::ranges::count(public_token_keys, key) > 0)
+  if (std::ranges::contains(public_token_keys, key))
     return "is an example that everyone knows";
   return key.empty() || decode_token_key(key) ? "" : "is not a Base64 string of at least 32 bytes";
 }
@@ -327,9 +327,8 @@ private:
   /// Whether a value in the file refers to this key.
   bool is_in_placeholder(const std::string& canonical) const {
     return std::ranges::any_of(properties_, [&](const entry& x) {
-      auto value = x.value.find("${") == x.value.npos ? std::string() : canonical_key(x.value);
-      return value.find("${" + canonical + '}') != value.npos
-             || value.find("${" + canonical + ':') != value.npos;
+      auto value = !x.value.contains("${") ? std::string() : canonical_key(x.value);
+      return value.contains("${" + canonical + '}') || value.contains("${" + canonical + ':');
     });
   }
 
@@ -381,7 +380,7 @@ private:
                      + "=true is part of a comment. As a setting, it needs a line of its own");
     auto known = known_variables();
     for (const auto& [name, value] : variables_) {
-      if (std::ranges::find(known, name) != known.end())
+      if (std::ranges::contains(known, name))
         continue;
       auto missing = missing_protection_in_variable(name, value, values_);
       if (!missing.empty() && !used_.contains(canonical_key(name))
@@ -426,7 +425,7 @@ private:
   void find_unknown_variables() {
     auto ours = known_variables();
     for (const auto& [name, value] : variables_) {
-      if (std::ranges::find(ours, name) != ours.end())
+      if (std::ranges::contains(ours, name))
         continue;
       if (is_ignored_variable(name))
         ignored_.insert(name);
@@ -642,7 +641,7 @@ void check_path(error_list& errors, std::string_view key, std::string_view path)
   if (path.starts_with("classpath:"))
     errors.push_back(std::string(key) + " = " + in_quotes(path)
                      + ": only Java has a classpath, expected the path of a file");
-  else if (path.find("-----BEGIN") != path.npos)
+  else if (path.contains("-----BEGIN"))
     errors.push_back(std::string(key) + " contains a key or certificate, expected its path");
 }
 

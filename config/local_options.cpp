@@ -49,7 +49,7 @@ local_settings settings_of(const installed_service& service) {
   auto& tls = result.values.http.tls;
   auto& folder = service.start.folder;
   result.values.data_dir = folder / result.values.data_dir;
-  if (service.lacks_variables || result.values.data_dir.string().find('%') != std::string::npos)
+  if (service.lacks_variables || result.values.data_dir.string().contains('%'))
     result.folder_problem = "a path in nacre.service has a % specifier, which only systemd knows";
   for (auto* path :
        {&tls.certificate_file, &tls.key_file, &tls.trust_file, &tls.key_store, &tls.trust_store})

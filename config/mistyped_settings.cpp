@@ -210,7 +210,7 @@ bool is_own_variable(std::string_view name) {
 /// Keys of logins are ignored by their prefix, because Nacos has more of them than nacre.
 std::string mistake_in_ignored_key(std::string_view key) {
   auto name = canonical_key(key);
-  if (name.starts_with("nacos.") && name.find(".auth.") != name.npos)
+  if (name.starts_with("nacos.") && name.contains(".auth."))
     for (const auto& row : option_table())
       for (const auto& known : row.keys)
         if (name.size() <= known.size() + 2 && edit_distance(name, canonical_key(known)) == 1)
@@ -270,7 +270,7 @@ std::string_view missing_protection_in_variable(std::string_view name, std::stri
   if (name.starts_with("JAVA_") || name == "SPRING_APPLICATION_JSON")
     return missing_protection("", value, values);
   // `docker --link` passes on the variables of another container.
-  if (!is_own_variable(name) || name.find("_ENV_") != name.npos
+  if (!is_own_variable(name) || name.contains("_ENV_")
       || parse_boolean(without_quotes(trimmed(value))) != true)
     return {};
   auto meant = is_ignored_variable(name) ? "" : key_of_variable(name, 2);

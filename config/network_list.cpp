@@ -57,7 +57,7 @@ std::optional<network_list::network> network_list::parse_network(std::string_vie
   network x{*base};
   if (slash == text.npos)
     return x;
-  bool is_v4 = text.find(':') == text.npos;
+  bool is_v4 = !text.contains(':');
   auto number = text.substr(slash + 1);
   unsigned bits = 0;
   auto [end, error] = std::from_chars(number.data(), number.data() + number.size(), bits);

@@ -41,8 +41,7 @@ std::string lower_case(std::string_view text) {
 
 bool consists_of(std::string_view text, std::initializer_list<std::string_view> allowed) {
   return std::ranges::all_of(text, [&](char c) {
-    return std::ranges::any_of(allowed,
-                               [c](std::string_view set) { return set.find(c) != set.npos; });
+    return std::ranges::any_of(allowed, [c](std::string_view set) { return set.contains(c); });
   });
 }
 
@@ -223,7 +222,7 @@ std::optional<std::string> check_context_path(std::string_view path) {
     path.remove_suffix(1);
   if (path.empty())
     return "";
-  bool right = path.starts_with('/') && !path.ends_with('/') && path.find("//") == path.npos
+  bool right = path.starts_with('/') && !path.ends_with('/') && !path.contains("//")
                && consists_of(path, {letters, digits, "/-._~"});
   return right ? std::optional<std::string>(path) : std::nullopt;
 }
@@ -1461,7 +1460,7 @@ const std::vector<option_row>& option_table() {
 std::vector<std::string> environment_names(const option_row& row) {
   std::vector<std::string> result;
   auto add = [&](const std::string& name) {
-    if (std::ranges::find(result, name) == result.end())
+    if (!std::ranges::contains(result, name))
       result.push_back(name);
   };
   auto add_spellings = [&](const std::string& key) {

@@ -277,9 +277,9 @@ struct ldap_options {
   milliseconds remembered_for{30'000};
 
   /// Whether `user_dn` describes all users, as in `cn={0},dc=example,dc=org`.
-  bool has_dn_pattern() const { return user_dn.find("={0}") != user_dn.npos; }
+  bool has_dn_pattern() const { return user_dn.contains("={0}"); }
   /// Whether users log in as themselves, also as `{0}@corp.example` or `CORP\{0}`.
-  bool has_login_pattern() const { return user_dn.find("{0}") != user_dn.npos; }
+  bool has_login_pattern() const { return user_dn.contains("{0}"); }
   /// The attribute with the name of a user.
   std::string user_attribute() const {
     if (!has_dn_pattern()) // only Active Directory accepts other patterns, and its users have no

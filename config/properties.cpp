@@ -101,7 +101,7 @@ private:
 
 property parse_entry(std::string_view entry, std::size_t line) {
   std::size_t end = 0; // of the key
-  for (; end < entry.size() && std::string_view("=: \t\f").find(entry[end]) == entry.npos; ++end)
+  for (; end < entry.size() && !std::string_view("=: \t\f").contains(entry[end]); ++end)
     if (entry[end] == '\\' && end + 1 < entry.size())
       ++end;
   auto value = without_leading_blanks(entry.substr(end));

@@ -66,7 +66,7 @@ private:
       return dns_code::refused;
     if (is_zone)
       return about_zone();
-    if (name.find(dns_unusual_byte) != name.npos)
+    if (name.contains(dns_unusual_byte))
       return dns_code::nxdomain;
     auto domain = name;
     if (auto label = take_label(domain); domain == address_domain)

@@ -245,7 +245,7 @@ void read_details(entry_fields& entry, archived_config& x) {
 
 /// Works around two properties of yaml-cpp.
 void prepare_for_parser(std::string& text) {
-  if (text.find('\n') == text.npos) // it doesn't know lines that end with CR
+  if (!text.contains('\n')) // it doesn't know lines that end with CR
     std::ranges::replace(text, '\r', '\n');
   // It would read a whole JSON document ahead, which could be a key at the start of a line.
   auto begin = text.find_first_not_of(" \t\r\n", text.starts_with("\xEF\xBB\xBF") ? 3 : 0);
@@ -260,7 +260,7 @@ void write_metadata_field(YAML::Emitter& out, const char* name, const std::strin
   // yaml-cpp would not escape these. Nacos' SnakeYAML refuses DEL, and takes the others for line
   // breaks.
   auto unsafe = {"\x7F", "\r", "\u0085", "\u2028", "\u2029"};
-  if (std::ranges::any_of(unsafe, [&](auto* x) { return text.find(x) != text.npos; }))
+  if (std::ranges::any_of(unsafe, [&](auto* x) { return text.contains(x); }))
     out << YAML::DoubleQuoted << YAML::EscapeNonAscii;
   out << text;
 }

@@ -23,7 +23,7 @@ std::string_view folder_of(std::string_view path) {
 /// As a configuration, it would show the hashes of all passwords to its readers.
 bool is_dump(std::string_view text) {
   auto has = [&](std::string_view part) { return find_ignore_case(text, part) != text.npos; };
-  return text.find("config_info") != text.npos && has("data_id") && has("create table ");
+  return text.contains("config_info") && has("data_id") && has("create table ");
 }
 
 void add_file(import_set& to, const import_place& place, archived_config x) {
@@ -95,7 +95,7 @@ import_set read_loose_files(std::vector<packed_file> files, const import_place& 
     bool is_exported =
       is_archive && !folder_of(x.path).empty() && place.group.empty() && !is_hidden_path(x.path);
     auto why = is_exported ? std::string_view() : why_no_config(x.path);
-    if (why.empty() && type_by_name(x.path) == "text" && x.content.find('\0') != x.content.npos
+    if (why.empty() && type_by_name(x.path) == "text" && x.content.contains('\0')
         && !file_text(x.content))
       why = "it is not a text file";
     if (why.empty() && is_dump(x.content))

@@ -68,7 +68,7 @@ std::string_view why_not_read(const std::string& path, bool has_sql) {
   if (auto why = why_no_config(path); !why.empty())
     return why;
   if (is_source(path))
-    return path.find('/') == path.npos ? "" : "SQL files and archives in subfolders are not read";
+    return !path.contains('/') ? "" : "SQL files and archives in subfolders are not read";
   return has_sql && type_by_name(path) == "text"
            ? "next to SQL files, a configuration needs an extension such as .yml"
            : "";
@@ -88,7 +88,7 @@ import_set read_folder(const fs::path& folder, const import_place& place) {
       set.note(path + " is left out: its name is not UTF-8");
     else if (auto why = is_export ? "" : why_not_read(path, has_sql); !why.empty())
       set.note(path + " is left out: " + std::string(why));
-    else if (is_source(path) && path.find('/') == path.npos)
+    else if (is_source(path) && !path.contains('/'))
       set.merge(with_name(path, [&] { return read_source(folder / path, place, others); }));
     else
       bytes += files.emplace_back(read_file_in(folder, path)).content.size();

@@ -58,7 +58,7 @@ std::string_view text_of_file(const uploaded_resource& x, std::string_view path)
 /// Refuses paths that clients would get with another meaning than the author's.
 error check_names(const uploaded_resource& x, std::string_view main_file) {
   auto is_mentioned = [main = text_of_file(x, main_file)](std::string_view part) {
-    return is_ascii(part) || main.find(part) != main.npos;
+    return is_ascii(part) || main.contains(part);
   };
   std::map<std::string, std::string_view> by_letters;
   for (const auto& one : x.files) {

@@ -65,7 +65,7 @@ void sql_lexer::note_mysql() {
 // --- between tokens ---
 
 void sql_lexer::note_comment(std::string_view text) {
-  auto has = [&](std::string_view part) { return text.find(part) != text.npos; };
+  auto has = [&](std::string_view part) { return text.contains(part); };
   if (has("Dump completed") || has("database dump complete") || has("=@OLD_SQL_NOTES")
       || has("=@OLD_NOTE_VERBOSITY"))
     dump_marks_ = 0;
@@ -274,9 +274,9 @@ sql_token sql_lexer::read_word(sql_token x) {
       throw import_error(x.line, "a hexadecimal value has no end");
     return x;
   }
-  if (std::ranges::count(of_mysql, x.text) > 0)
+  if (std::ranges::contains(of_mysql, x.text))
     note_mysql();
-  else if (std::ranges::count(of_standard, x.text) > 0
+  else if (std::ranges::contains(of_standard, x.text)
            || (x.text == "public" && in_.ahead().starts_with('.')))
     note_standard();
   x.what = sql_token::kind::word;

@@ -157,8 +157,7 @@ private:
       auto value = in_lower_case(in_.token().text);
       if (!is_standard)
         in_.lexer.note_mysql();
-      in_.lexer.set_escapes(is_standard ? value == "off"
-                                        : value.find("no_backslash_escapes") == value.npos);
+      in_.lexer.set_escapes(is_standard ? value == "off" : !value.contains("no_backslash_escapes"));
     }
     skip_rest(false);
   }
@@ -196,7 +195,7 @@ private:
   void add_column() {
     auto name = in_.name();
     subject_->places_of({name}, budget_, line_);
-    if (std::ranges::count(subject_->defined, name) == 0)
+    if (!std::ranges::contains(subject_->defined, name))
       subject_->defined.push_back(std::move(name));
   }
 
@@ -283,7 +282,7 @@ private:
   /// Whether the rows are of no use: the table has a problem, or belongs to an application.
   bool skips_rows(const std::vector<std::string>& named) {
     auto& columns = named.empty() ? subject_->defined : named;
-    auto is_there = [&](auto& x) { return std::ranges::count(columns, x) > 0; };
+    auto is_there = [&](auto& x) { return std::ranges::contains(columns, x); };
     if (!subject_->problem && !columns.empty()
         && std::ranges::count_if(columns_of_nacos_, is_there) < 2) {
       subject_->places_of(columns, budget_, line_);

@@ -68,12 +68,12 @@ std::vector<std::string> nacos_columns(std::string_view table) {
 }
 
 bool sql_table::has_column(std::string_view name) const {
-  return places_.contains(name) || std::ranges::count(defined, name) > 0;
+  return places_.contains(name) || std::ranges::contains(defined, name);
 }
 
 bool sql_table::has_only(const std::vector<std::string>& columns) const {
   return std::ranges::all_of(places_,
-                             [&](auto& x) { return std::ranges::count(columns, x.first) > 0; });
+                             [&](auto& x) { return std::ranges::contains(columns, x.first); });
 }
 
 const sql_value* sql_table::find(const sql_row& row, std::string_view column,

@@ -43,7 +43,7 @@ std::string json_line(const logged_request& request, unsigned status, std::size_
 /// Replaces what would end a field of the common log format.
 std::string as_field(std::string text, std::string_view ends) {
   for (auto& x : text)
-    if (static_cast<unsigned char>(x) <= 0x20 || x == 0x7F || ends.find(x) != ends.npos)
+    if (static_cast<unsigned char>(x) <= 0x20 || x == 0x7F || ends.contains(x))
       x = '?';
   return text.empty() ? "-" : text;
 }

@@ -45,7 +45,7 @@ std::string host_in(std::string_view member) {
 }
 
 void add_new(texts& list, std::string text) {
-  if (!text.empty() && std::ranges::find(list, text) == list.end())
+  if (!text.empty() && !std::ranges::contains(list, text))
     list.push_back(std::move(text));
 }
 
@@ -88,8 +88,8 @@ std::string joined(const texts& list) {
 }
 
 bool is_any_of(const texts& addresses, const texts& own) {
-  return std::ranges::any_of(
-    addresses, [&](const std::string& x) { return std::ranges::find(own, x) != own.end(); });
+  return std::ranges::any_of(addresses,
+                             [&](const std::string& x) { return std::ranges::contains(own, x); });
 }
 
 bool is_loopback(const texts& addresses) {

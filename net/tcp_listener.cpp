@@ -185,7 +185,7 @@ void tcp_listener::take(stream_socket socket, const tcp::endpoint& from) {
   // Calls to a secondary address come from the primary one. Listing all addresses is slow.
   bool is_refused = options_.on_remote && !from.address().is_loopback()
                     && address != socket.local_ip()
-                    && std::ranges::count(system_addresses().own, address) == 0;
+                    && !std::ranges::contains(system_addresses().own, address);
   if (is_refused)
     options_.on_remote(address);
   auto place = places_->take(address, from.port());

@@ -126,7 +126,7 @@ bool matches(const json_value& entry, const audit_search& wanted) {
   auto is = [](std::string_view value, const std::string& x) { return x.empty() || value == x; };
   return is(text("user"), wanted.user) && is(text("result"), wanted.result)
          && (is(text("address"), wanted.address) || text("forwardedFor") == wanted.address)
-         && text("action").find(wanted.action) != std::string_view::npos
+         && text("action").contains(wanted.action)
          && (wanted.texts.empty()
              || std::ranges::any_of(wanted.texts, [&](auto& x) { return has_text(entry, x); }));
 }

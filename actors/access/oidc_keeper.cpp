@@ -46,8 +46,7 @@ bool fits_into_header(std::string_view token) {
 std::string reason_of_provider(const json_value& answer, const oidc_options& opts) {
   auto reason = shortened(answer["error"].string().value_or("no reason"), 64);
   auto description = answer["error_description"].string().value_or("");
-  bool has_secret =
-    !opts.client_secret.empty() && description.find(opts.client_secret) != description.npos;
+  bool has_secret = !opts.client_secret.empty() && description.contains(opts.client_secret);
   return description.empty() || has_secret ? reason : reason + ", " + shortened(description, 300);
 }
 

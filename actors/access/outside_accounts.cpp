@@ -21,7 +21,7 @@ void link_names(const node_context& node, const access_view::user& who, bool is_
     if (auto old = links.find(name);
         !is_login && old != links.end() && old->second == unlinked(who.account))
       continue;
-    bool has_entry = std::ranges::count(who.unlinked_entries, name) > 0;
+    bool has_entry = std::ranges::contains(who.unlinked_entries, name);
     if (has_entry || reviews->exempts_anywhere(name))
       send_change(
         node, {replicated::change_access{access::link_account{name, who.account}}, {}, nullptr});
@@ -34,12 +34,12 @@ void log_unexpected_permissions(const node_context& node, const outside_user& wh
     return node.access.login_notes.admit(what, who.name + who.account, node.clock.steady());
   };
   auto name = with_visible_characters(who.name);
-  if (std::ranges::count(user.names, who.name) == 0 && is_news("taken"))
+  if (!std::ranges::contains(user.names, who.name) && is_news("taken"))
     logs::auth.warn("name-of-another-account {}: this name is linked to another account, whose "
                     "permissions don't apply. If both are one person, run nacre users unlink",
                     name);
   auto label = label_of(who);
-  if (label != who.name && std::ranges::count(user.names, label) == 0
+  if (label != who.name && !std::ranges::contains(user.names, label)
       && is_outside_entry(node.access.table.now().view.state(), label) && is_news("label"))
     logs::auth.warn("name-is-a-label {}: the entry {} doesn't apply, because users may choose that "
                     "name. Give the permissions to the full name, or set "
@@ -47,7 +47,7 @@ void log_unexpected_permissions(const node_context& node, const outside_user& wh
                     name, with_visible_characters(label));
   // A rename looks the same as a name that the account should never have had.
   for (auto& linked : user.names)
-    if (linked != who.name && linked != label && std::ranges::count(who.other_names, linked) == 0
+    if (linked != who.name && linked != label && !std::ranges::contains(who.other_names, linked)
         && is_news(linked))
       logs::auth.info("name-kept-by-account {}: this name stays linked to the account that logs in "
                       "as {}. If it belongs to another person, run nacre users unlink",

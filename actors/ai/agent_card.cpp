@@ -115,7 +115,7 @@ std::vector<call_interface> interfaces_in(const json_value& card) {
 void write_card(json_writer& out, const json_value& card, const std::vector<call_interface>& all,
                 const call_interface& first) {
   auto is_derived = [](std::string_view name) {
-    return std::ranges::find(derived_fields, name) != std::end(derived_fields)
+    return std::ranges::contains(derived_fields, name)
            || std::ranges::any_of(usual_values, [&](auto& x) { return x.first == name; });
   };
   for (auto& [name, value] : card.members())

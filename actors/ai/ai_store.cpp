@@ -103,7 +103,7 @@ std::variant<page, error> read_page(node_context& node, const page_query& x, std
     std::string name(name_of(*entry));
     if (name.empty())
       name = name_in_content(node, *entry);
-    if (x.name.empty() || name == x.name || (x.is_part && name.find(x.name) != name.npos))
+    if (x.name.empty() || name == x.name || (x.is_part && name.contains(x.name)))
       all.emplace_back(std::move(name), entry->key);
   }
   std::ranges::sort(all);
@@ -120,7 +120,7 @@ std::variant<page, error> read_page(node_context& node, const page_query& x, std
 
 std::string service_name_of(std::string_view name, std::string_view version) {
   // Otherwise, `a` with the version `b::1` would have the service of `a::b` with `1`.
-  bool is_ambiguous = version.starts_with(':') || version.find("::") != version.npos;
+  bool is_ambiguous = version.starts_with(':') || version.contains("::");
   return std::string(name) + "::" + (is_ambiguous ? url_encoded(version) : std::string(version));
 }
 

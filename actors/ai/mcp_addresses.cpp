@@ -35,7 +35,7 @@ own_services::versions_by_service own_services::named_by(const json_value& store
       usual.remove_suffix(1 + server_.id.size());
     auto owner = usual.substr(std::min(name.size() + 2, usual.size()));
     if (service->group == endpoints_group && usual == service_name_of(name, owner)
-        && owner.find('#') == owner.npos)
+        && !owner.contains('#'))
       all[service] = owner;
   }
   if (auto own = of_stored(stored, version))

@@ -135,7 +135,7 @@ public:
     auto named = services_in(server_.space, made.root());
     auto had = services_.named_by(replaced, version);
     for (auto& [one, owner] : had) {
-      if (std::ranges::find(named, one) == named.end())
+      if (!std::ranges::contains(named, one))
         one == before ? services_.remove(one) : services_.remove_leftovers(one);
       else if (services_.next(owner, one) != one && !services_.is_in_use(one))
         services_.move(one, owner);

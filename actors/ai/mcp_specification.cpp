@@ -39,7 +39,7 @@ error mcp_specification::check(const node_context& node) const {
     return missing_field(name.empty() ? "serverSpecification.name"
                                       : "serverSpecification.versionDetail.version");
   // The name is stored in a list of tags.
-  if (name.find(',') != name.npos)
+  if (name.contains(','))
     return {400, result_code::parameter_validate_error,
             "`serverSpecification.name` contains a comma"};
   if (utf16_length(name) > ai_name_chars_max)

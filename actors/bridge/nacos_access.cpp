@@ -19,7 +19,7 @@ nacos_query access_query(nacos_api api, const std::string& kind, std::size_t pag
 
 template <class T>
 void add_once(std::vector<T>& all, T x) {
-  if (std::ranges::find(all, x) == all.end())
+  if (!std::ranges::contains(all, x))
     all.push_back(std::move(x));
 }
 

@@ -13,7 +13,7 @@ namespace {
 using inventory_ptr = std::shared_ptr<nacos_inventory>;
 
 void add_searched(nacos_inventory& found, std::string_view space) {
-  if (!std::ranges::count(found.searched, space))
+  if (!std::ranges::contains(found.searched, space))
     found.searched.emplace_back(space);
 }
 

@@ -12,7 +12,7 @@ std::set<std::string> roles_that_lose(const access_state& before, const access_s
   std::set<std::string> roles;
   for (auto& [role, had] : before.permissions) {
     auto i = next.permissions.find(role);
-    auto is_kept = [&](auto& x) { return std::ranges::find(i->second, x) != i->second.end(); };
+    auto is_kept = [&](auto& x) { return std::ranges::contains(i->second, x); };
     if (i == next.permissions.end() || (had != i->second && !std::ranges::all_of(had, is_kept)))
       roles.insert(role);
   }

@@ -306,7 +306,7 @@ private:
     auto present = metadata_.overrides(key);
     // Overrides with an end outlive their service.
     bool are_stored = present && std::ranges::all_of(x.changes, [&](const auto& one) {
-                        return present->find(one.metadata_id) != present->end();
+                        return present->contains(one.metadata_id);
                       });
     if (!is_hold && !are_stored && !node_.naming.directory.find_actor(key))
       return {ec::service_not_found, "service not found"};

@@ -123,7 +123,7 @@ void connection_balancer_state::hand_over_leadership(steady_time now) {
     return;
   auto others = nodes_for_clients(*context);
   bool can_lead = std::ranges::any_of(
-    others, [&](auto& x) { return std::ranges::count(group->voters, x.address) > 0; });
+    others, [&](auto& x) { return std::ranges::contains(group->voters, x.address); });
   if (!can_lead) // another drained node would hand it back
     return;
   if (!context->draining_is_forced && !why_others_cant_write(*context).empty())

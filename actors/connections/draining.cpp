@@ -34,7 +34,7 @@ bool is_dispensable(const node_context& context, const store_view& group,
                     const std::string& address) {
   auto peer = context.cluster->peers.find(address);
   auto report = peer ? peer->report.get() : nullptr;
-  return report && !report->can_write && std::ranges::count(group.voters, address) > 0;
+  return report && !report->can_write && std::ranges::contains(group.voters, address);
 }
 
 /// A report can list a link as working for `heartbeat_patience` after it has broken, so only later

@@ -50,7 +50,7 @@ member* member_table::find(const std::string& address) {
 }
 
 bool member_table::list(std::vector<std::string> addresses, steady_time now) {
-  if (std::ranges::find(addresses, last_->self()) == addresses.end())
+  if (!std::ranges::contains(addresses, last_->self()))
     return false;
   listed_ = std::move(addresses);
   apply_list(now);
@@ -87,7 +87,7 @@ void member_table::apply_list(steady_time now) {
     std::erase_if(removed_, [&](auto& y) { return y.address == name || y.address == address; });
   }
   for (auto& x : members_) {
-    bool stays_listed = std::ranges::find(listed_, x.listed_as) != listed_.end();
+    bool stays_listed = std::ranges::contains(listed_, x.listed_as);
     if (is_known(x.address) || stays_listed)
       continue;
     if (x.listed_as.empty())

@@ -144,7 +144,7 @@ void health_check_state::probe(std::vector<probe_order> orders) {
 bool health_check_state::is_enabled(const service_ref& service) const {
   auto switches = context->naming.metadata.switches();
   return switches->health_check_enabled
-         || switches->health_check_white_list.count(service->grouped_name()) != 0;
+         || switches->health_check_white_list.contains(service->grouped_name());
 }
 
 /// An isolated node doesn't probe: it can't change the status of an instance, and failures may only

@@ -137,7 +137,7 @@ private:
   void plan_permission(const imported_permission& x) {
     permission what{x.resource, x.action};
     if (!begin("permission", x.action + ' ' + x.resource, x.role)
-        || std::ranges::count(our_permissions(x.role), what) > 0)
+        || std::ranges::contains(our_permissions(x.role), what))
       return;
     if (x.role == admin_role || !planned_roles_.contains(x.role))
       return decide(skip, "its role is not imported");

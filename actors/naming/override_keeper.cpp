@@ -232,7 +232,7 @@ void override_keeper_state::on(const caf::tick_atom&) {
   // Forget overrides that were removed for another reason.
   std::erase_if(absent_since, [this](const auto& mark) {
     auto overrides = context->naming.metadata.overrides(mark.first.first->view());
-    return !overrides || overrides->count(mark.first.second) == 0;
+    return !overrides || !overrides->contains(mark.first.second);
   });
 }
 

@@ -430,7 +430,7 @@ void service_state::on(const shard_gives_rows& msg) {
     keep(x);
   for (auto& x : msg.subscribers)
     table->subscribe(x);
-  if (std::ranges::find(rebuild->heard, false) == rebuild->heard.end())
+  if (!std::ranges::contains(rebuild->heard, false))
     finish_rebuilding();
 }
 

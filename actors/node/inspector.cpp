@@ -83,7 +83,7 @@ struct inspector_state::tree_walk {
     bool has_id = !wanted.id || *wanted.id == x.id;
     bool has_parent = !parent || (*parent == x.parent && x.parent != 0);
     bool has_kind = wanted.kind.empty() || wanted.kind == x.child.kind->name;
-    return has_id && has_parent && has_kind && x.child.key.find(wanted.key) != std::string::npos;
+    return has_id && has_parent && has_kind && x.child.key.contains(wanted.key);
   }
 
   /// Adds an actor that no supervisor lists, if it is requested.

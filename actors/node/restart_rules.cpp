@@ -15,7 +15,7 @@ constexpr auto restartable_kinds = std::to_array<std::string_view>(
 
 } // namespace
 
-bool can_restart(std::string_view kind) { return std::ranges::count(restartable_kinds, kind) > 0; }
+bool can_restart(std::string_view kind) { return std::ranges::contains(restartable_kinds, kind); }
 
 std::string why_no_restart(const restart_case& x) {
   if (!can_restart(x.kind))

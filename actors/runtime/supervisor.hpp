@@ -230,7 +230,7 @@ public:
         continue;
       if (query.skipped.contains(id))
         continue;
-      if (!query.key.empty() && text(x.key).find(query.key) == std::string::npos)
+      if (!query.key.empty() && !text(x.key).contains(query.key))
         continue;
       if (query.may_see && x.kind->is_numerous && !query.may_see(x.kind, text(x.key)))
         continue;

@@ -110,7 +110,7 @@ void mirror_copy::take_settings(steady_time now) {
 }
 
 void mirror_copy::ask_again(const config_group& group) {
-  if (groups_.at(group).to_copy.empty() && std::ranges::find(unasked_, group) == unasked_.end())
+  if (groups_.at(group).to_copy.empty() && !std::ranges::contains(unasked_, group))
     unasked_.push_back(group);
 }
 

@@ -26,7 +26,7 @@ std::string refusal_of_site(const followed_site& site, const json_value& body) {
 /// Why the answer of a site can't be used, for operators. Empty if it can.
 std::string problem_of_answer(const node_context& node, const followed_site& site,
                               const server_response& x, const json_value& body) {
-  if (site.ca_file.empty() && x.problem.find("certificate verify failed") != std::string::npos)
+  if (site.ca_file.empty() && x.problem.contains("certificate verify failed"))
     return x.problem + ". Pass its CA certificate with --ca-file";
   if (!x.problem.empty())
     return x.problem;

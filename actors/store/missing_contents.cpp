@@ -78,8 +78,7 @@ missing_contents::requests(const std::vector<raft::member_id>& sources, steady_t
 
 void missing_contents::follow_sources(const std::vector<raft::member_id>& sources,
                                       steady_time now) {
-  std::erase_if(sources_,
-                [&](auto& x) { return std::ranges::find(sources, x.first) == sources.end(); });
+  std::erase_if(sources_, [&](auto& x) { return !std::ranges::contains(sources, x.first); });
   bool has_new = false;
   for (auto id : sources)
     has_new |= sources_.try_emplace(id).second;

@@ -17,7 +17,7 @@ struct remaining_voter {
   std::shared_ptr<const node_report> report;
 
   bool reaches(const remaining_voter& other) const {
-    return !report || std::ranges::count(report->linked, other.address) > 0
+    return !report || std::ranges::contains(report->linked, other.address)
            || !holds(store_rule::count_only_linked_voters);
   }
 };
@@ -33,8 +33,8 @@ std::string_view fault_of(const member& x, const node_report* report, const stor
   if (x.drained)
     return "is drained";
   // Without a group, this node doesn't know the voters.
-  if (group.voter_count > 0 && std::ranges::count(group.staying_voters, x.address) == 0)
-    return std::ranges::count(group.voters, x.address) > 0 ? "is stopping" : "has no vote";
+  if (group.voter_count > 0 && !std::ranges::contains(group.staying_voters, x.address))
+    return std::ranges::contains(group.voters, x.address) ? "is stopping" : "has no vote";
   if (!holds(store_rule::count_only_writing_voters))
     return {};
   return report && report->can_write ? "" : "can't write, or lacks data";

@@ -79,7 +79,7 @@ public:
     const auto& access = state_.access();
     std::vector<std::string> users;
     for (const auto& [user, roles] : access.roles)
-      if (std::ranges::count(roles, x.what.role) > 0)
+      if (std::ranges::contains(roles, x.what.role))
         users.push_back(user);
     auto known = access.permissions.find(x.what.role);
     // The leftovers of a removed user don't hinder a new one.

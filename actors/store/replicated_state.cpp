@@ -289,7 +289,7 @@ public:
       *next = *known->metadata;
     else
       next->ephemeral = new_kind(x.service, x.ephemeral);
-    if (next->clusters.size() >= clusters_max && next->clusters.count(x.cluster) == 0)
+    if (next->clusters.size() >= clusters_max && !next->clusters.contains(x.cluster))
       return {ec::limit_reached, "a service can have settings for at most "
                                    + std::to_string(clusters_max) + " clusters"};
     next->clusters[x.cluster] = x.settings;

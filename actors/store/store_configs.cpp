@@ -157,7 +157,7 @@ std::vector<raft::member_id> store_state::content_sources(steady_time now) const
   auto sources = members->content_sources(identity.group, now);
   // Its snapshot may arrive before its hello.
   if (auto id = leader();
-      id != raft::nobody && id != identity.self && std::ranges::find(sources, id) == sources.end())
+      id != raft::nobody && id != identity.self && !std::ranges::contains(sources, id))
     sources.push_back(id);
   return sources;
 }

@@ -42,16 +42,16 @@ void store_members::list(std::vector<std::string> addresses, std::set<std::strin
   listed_ = std::move(addresses);
   auto is_unlisted = [this](auto& x) { return !std::ranges::binary_search(listed_, x.first); };
   for (auto& x : stores_) {
-    x.second.was_gone = x.second.was_gone || gone_.count(x.first) != 0;
+    x.second.was_gone = x.second.was_gone || gone_.contains(x.first);
     if (!is_unlisted(x))
       continue;
-    if (removed.count(x.first) != 0)
+    if (removed.contains(x.first))
       absent_[x.first] = {x.second.id, now};
-    else if (gone_.count(x.first) != 0)
+    else if (gone_.contains(x.first))
       note_replaced(x.second.id, raft::nobody);
   }
   std::erase_if(absent_, [&](auto& x) {
-    return removed.count(x.first) == 0 || now - x.second.since >= terms_.unlisted_voters_after;
+    return !removed.contains(x.first) || now - x.second.since >= terms_.unlisted_voters_after;
   });
   gone_ = std::move(gone);
   std::erase_if(stores_, is_unlisted);
@@ -133,7 +133,7 @@ bool store_members::hears_majority(steady_time now) const {
 bool store_members::stays(raft::member_id id, steady_time now) const {
   return std::ranges::any_of(stores_, [&](auto& x) {
     return x.second.id == id && is_fresh(x.second, now) && !will_stop(x.second, now)
-           && gone_.count(x.first) == 0;
+           && !gone_.contains(x.first);
   });
 }
 
@@ -173,7 +173,7 @@ std::vector<raft::member_id> store_members::content_sources(std::uint64_t group,
                                                             steady_time now) const {
   std::vector<std::tuple<bool, std::uint64_t, bool, raft::member_id>> ranked;
   for (auto& [address, x] : stores_)
-    if (is_fresh(x, now) && x.group == group && !x.said.is_blank && gone_.count(address) == 0)
+    if (is_fresh(x, now) && x.group == group && !x.said.is_blank && !gone_.contains(address))
       ranked.emplace_back(x.contents.is_loading, x.contents.missing, x.contents.lacks_history,
                           x.id);
   std::ranges::sort(ranked);
@@ -354,7 +354,7 @@ std::optional<raft::membership> store_members::without_leavers(const raft::core&
   auto stops = [&](raft::member_id id) {
     auto x = stores_.find(home_of(id));
     return x != stores_.end() && is_fresh(x->second, now) && will_stop(x->second, now)
-           && gone_.count(x->first) == 0 && !x->second.was_gone;
+           && !gone_.contains(x->first) && !x->second.was_gone;
   };
   auto self = leader.self();
   auto stay = staying(members, self, now) + (leaves ? 0 : 1);
@@ -423,7 +423,7 @@ raft::member_id store_members::next_gone(const raft::core& leader, steady_time n
     if ((is_replaced(x, members) || is_surplus(x, members))
         && is_homeless_for(x, replaced_patience))
       return x;
-    if (homeless_.count(x) != 0)
+    if (homeless_.contains(x))
       homeless.push_back(x);
   }
   if (homeless.size() <= unknown_addresses(members, now))

@@ -110,7 +110,7 @@ void store_state::say_hello() {
     hello_said = now;
   hello_content = content;
   for (auto& address : members->listed())
-    if (address != context->cluster->self && (to_all || greeted.count(address) == 0))
+    if (address != context->cluster->self && (to_all || !greeted.contains(address)))
       greet(address);
 }
 

@@ -104,7 +104,7 @@ void store_state::send_to_leader(std::vector<std::string> requests) {
 void store_state::propose_once(std::string bytes) {
   auto request = decode_request(bytes);
   pending_writes::request_id id(request.session, request.number);
-  if (writes.in_log.count(id) == 0 && core->propose(std::move(bytes)))
+  if (!writes.in_log.contains(id) && core->propose(std::move(bytes)))
     writes.in_log.insert(id);
 }
 

@@ -23,9 +23,9 @@ void make_set(std::vector<subscriber_row>& rows) {
 bool matches(const service_key& service, const subscriber_filter& wanted) {
   if (service.namespace_id != wanted.namespace_id)
     return false;
-  return wanted.by_part ? service.name.find(wanted.service) != std::string::npos
-                            && service.group.find(wanted.group) != std::string::npos
-                        : service.name == wanted.service && service.group == wanted.group;
+  return wanted.by_part
+           ? service.name.contains(wanted.service) && service.group.contains(wanted.group)
+           : service.name == wanted.service && service.group == wanted.group;
 }
 
 using subscriber_survey = node_survey<subscriber_answer, subscriber_rows>;

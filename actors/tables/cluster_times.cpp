@@ -21,7 +21,7 @@ bool cluster_times::is_at(const shared_text& cluster, wall_time time) const {
 
 std::optional<wall_time> cluster_times::latest_of(std::span<const std::string_view> wanted) const {
   for (auto& [name, time] : times_)
-    if (wanted.empty() || std::ranges::count(wanted, std::string_view(name)) > 0)
+    if (wanted.empty() || std::ranges::contains(wanted, std::string_view(name)))
       return time;
   return std::nullopt;
 }

@@ -144,7 +144,7 @@ void forbid(call& c) {
   auto permission = c["RESOURCE"] + ' ' + c["ACTION"];
   bool existed = may_exist([&] {
     auto known = permissions_of_role(c.node(), c["USER"]);
-    return std::ranges::find(known, permission) != known.end();
+    return std::ranges::contains(known, permission);
   });
   c.node().send("DELETE", "/v3/auth/permission",
                 {{"role", c["USER"]}, {"resource", c["RESOURCE"]}, {"action", c["ACTION"]}});

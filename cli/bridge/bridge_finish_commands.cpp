@@ -52,7 +52,7 @@ std::pair<bridge_reports, bool> compare_again(call& c) {
 const std::string ai_not_compared = "ai-not-compared";
 
 bool waives(const call& c, const std::string& code) {
-  return c.has("--yes") || std::ranges::count(split(c["--waive"], ','), code) > 0;
+  return c.has("--yes") || std::ranges::contains(split(c["--waive"], ','), code);
 }
 
 bool has_obstacle(const std::string& json, const std::string& code) {

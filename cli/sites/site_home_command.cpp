@@ -179,7 +179,7 @@ private:
 
   bool is_mine(const json_value& mirror) const {
     auto has = [&](std::string_view name) {
-      return (',' + names_ + ',').find(',' + std::string(name) + ',') != std::string::npos;
+      return (',' + names_ + ',').contains(',' + std::string(name) + ',');
     };
     return cell(mirror["namespaceId"]) == c_.namespace_id()
            && (has(all_groups) || has(cell(mirror["groupName"])));

@@ -41,7 +41,7 @@ service_ref named_service(const http_call& c, std::string_view key) {
   auto parts = split_grouped_name(text);
   if (parts.name.empty())
     return nullptr;
-  if (text.find("@@") == std::string_view::npos)
+  if (!text.contains("@@"))
     parts.group = c.optional("groupName", default_group);
   return make_service_ref({c.namespace_id(), parts.group, parts.name});
 }

@@ -73,7 +73,7 @@ reply head_for(const http_call& c, std::string_view path, std::string_view hash)
   x.more_headers = "ETag: W/" + version + "\r\nCache-Control: ";
   x.more_headers += has_hash(path) ? "max-age=31536000, immutable" : "no-cache";
   x.more_headers += "\r\nVary: Accept-Encoding\r\nReferrer-Policy: no-referrer\r\n";
-  if (c.request.known_versions.find(version) != std::string_view::npos)
+  if (c.request.known_versions.contains(version))
     x.status = 304;
   else if (takes_gzip(c))
     x.more_headers += "Content-Encoding: gzip\r\n";

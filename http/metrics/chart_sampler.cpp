@@ -114,7 +114,7 @@ void chart_sampler::read_requests(totals& x) const {
   };
   times_->http.for_each([&](std::string_view path, std::uint32_t result, const auto& times) {
     std::string name(name_of(static_cast<http_method>(result >> 16)));
-    bool waits = std::ranges::find(waiting_paths, path) != std::end(waiting_paths);
+    bool waits = std::ranges::contains(waiting_paths, path);
     add(name.append(" ").append(path.empty() ? "NOT_FOUND" : path), times,
         (result & 0xffff) >= first_own_error, waits);
   });

@@ -51,7 +51,7 @@ request_totals totals_of(const request_times* times, const request_kind& wanted,
     return all;
   times->http.for_each([&](std::string_view path, std::uint32_t result, const duration_counter& x) {
     if (result >> 16 == static_cast<std::uint32_t>(wanted.method)
-        && std::ranges::find(wanted.paths, path) != wanted.paths.end())
+        && std::ranges::contains(wanted.paths, path))
       all.add(x, now);
   });
   times->rpc.for_each([&](std::string_view type, std::uint32_t, const duration_counter& x) {

@@ -69,7 +69,7 @@ std::optional<reply> read_service_name(http_call& c) {
   if (name.empty())
     return text_error(
       400, "Param 'serviceName' is illegal, it should be format as 'groupName@@serviceName'");
-  if (name.find("@@") == std::string_view::npos) {
+  if (!name.contains("@@")) {
     c.v1_service = {c.optional("groupName", default_group), name};
     return std::nullopt;
   }

@@ -60,7 +60,7 @@ bool read_request_line(std::string_view line, plain_request& x) {
   line.remove_prefix(method->first.size());
   line.remove_suffix(std::min(line.size(), version.size()));
   x.target = line;
-  return line.starts_with('/') && line.find(' ') == line.npos;
+  return line.starts_with('/') && !line.contains(' ');
 }
 
 /// Whether a header with this name changes how the request must be read.

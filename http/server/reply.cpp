@@ -96,8 +96,7 @@ void reply::set_body(message_body parts) {
 }
 
 void add_headers(reply& answer, std::string_view lines) {
-  if (!lines.empty()
-      && answer.more_headers.find(lines.substr(0, lines.find(':') + 1)) == std::string::npos)
+  if (!lines.empty() && !answer.more_headers.contains(lines.substr(0, lines.find(':') + 1)))
     answer.more_headers += lines;
 }
 

@@ -35,7 +35,7 @@ bool is_foreign_domain(std::string_view host, std::string_view allowed) {
   if (other == host.end() || *other == ':') // an IPv4 address
     return false;
   auto name = host.substr(0, host.find(':')); // of an IPv6 address, no dot is left
-  if (name.find('.') == name.npos)
+  if (!name.contains('.'))
     return false;
   return !equals_ignore_case(name.substr(name.rfind('.')), ".localhost")
          && std::ranges::none_of(split(allowed, ','), [name](std::string_view origin) {

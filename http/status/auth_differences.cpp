@@ -53,7 +53,7 @@ std::optional<problem> differing_switch(const peer_answer& x, const std::vector<
 bool lacks_key_of(const peer_answer& x, const peer_answer& other) {
   auto own = token_keys_of(x);
   return !own.empty() && std::ranges::any_of(token_keys_of(other), [&](auto key) {
-    return std::ranges::find(own, key) == own.end();
+    return !std::ranges::contains(own, key);
   });
 }
 

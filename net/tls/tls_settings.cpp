@@ -28,9 +28,7 @@ tls_settings tls_settings_of(const grpc_tls_options& opts) {
 tls_settings tls_settings_of(const http_options& opts) {
   auto& tls = opts.tls;
   auto& versions = tls.enabled_protocols;
-  auto lists = [&](const char* version) {
-    return versions.empty() || versions.find(version) != versions.npos;
-  };
+  auto lists = [&](const char* version) { return versions.empty() || versions.contains(version); };
   return {.enabled = tls.is_enabled(),
           .plain_too = opts.tls_compatibility,
           .clients = tls.client_auth == "need"   ? client_certificate::required

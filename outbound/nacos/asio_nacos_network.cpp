@@ -224,7 +224,7 @@ private:
              x.problem = self->missing_login();
            }
            // Nacos itself answers with a code if only the thing is missing.
-           if (x.status == 410 || (x.status == 404 && x.body.find("\"code\"") == x.body.npos))
+           if (x.status == 410 || (x.status == 404 && !x.body.contains("\"code\"")))
              self->api_ = {}; // Nacos may have been upgraded
            done(std::move(x));
          });

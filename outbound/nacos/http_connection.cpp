@@ -104,7 +104,7 @@ private:
     get(std::move(look), deadline, [this, id, x, deadline](const result<response>& got) {
       // Nacos has other statuses for a missing instance.
       constexpr int without_verdict[] = {401, 403, 429, 502, 503, 504};
-      if (!got || std::ranges::count(without_verdict, got->status) > 0)
+      if (!got || std::ranges::contains(without_verdict, got->status))
         return answer(id, got);
       json_answer document(got->body);
       bool is_ours = document.root()["metadata"][copy_mark_key].string() == mark_;

@@ -30,7 +30,7 @@ moment now() { return std::chrono::steady_clock::now(); }
 std::optional<attempt::endpoint> endpoint_of(const probe_order& x) {
   error_code ec;
   auto address = net::ip::make_address(x.ip, ec);
-  if (ec || x.port == 0 || x.ip.find('%') != x.ip.npos)
+  if (ec || x.port == 0 || x.ip.contains('%'))
     return std::nullopt;
   return attempt::endpoint(address, x.port);
 }

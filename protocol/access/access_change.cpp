@@ -9,7 +9,7 @@ namespace nacre {
 
 bool access_state::has_role(std::string_view user, std::string_view role) const {
   auto i = roles.find(user);
-  return i != roles.end() && std::ranges::find(i->second, role) != i->second.end();
+  return i != roles.end() && std::ranges::contains(i->second, role);
 }
 
 bool access_state::role_exists(std::string_view role) const {
@@ -43,13 +43,13 @@ std::int64_t next_second(std::int64_t at_ms) { return at_ms / 1000 + 1; }
 complaint run(access_state& state, const create_user& x, std::int64_t at_ms) {
   if (x.is_first_admin && state.has_admin())
     return "have admin user cannot use it";
-  if (state.users.count(x.name) != 0 && !x.is_first_admin)
+  if (state.users.contains(x.name) && !x.is_first_admin)
     return "user '" + x.name + "' already exist!";
   if (state.users.size() >= users_max)
     return too_many("users", users_max);
   // Before the first administrator, nobody could log in here. So earlier tokens come from Nacos
   // nodes with the same key, and stay valid.
-  bool accepts_earlier = x.is_first_admin && state.users.count(x.name) == 0;
+  bool accepts_earlier = x.is_first_admin && !state.users.contains(x.name);
   state.users[x.name] = {x.password_hash, accepts_earlier ? 0 : next_second(at_ms)};
   if (x.is_first_admin)
     state.roles[x.name].emplace_back(admin_role);
@@ -79,7 +79,7 @@ complaint run(access_state& state, const remove_user& x, std::int64_t) {
 complaint run(access_state& state, const add_role& x, std::int64_t) {
   if (x.role == admin_role)
     return "role '" + x.role + "' is not permitted to create!";
-  if (state.users.count(x.user) == 0)
+  if (!state.users.contains(x.user))
     return "user '" + x.user + "' not found!";
   if (state.has_role(x.user, x.role))
     return "user '" + x.user + "' already bound to the role '" + x.role + "'!";
@@ -116,7 +116,7 @@ complaint run(access_state& state, const add_permission& x, std::int64_t) {
   if (!state.role_exists(x.role))
     return "role " + x.role + " not found!";
   auto& known = state.permissions[x.role];
-  if (std::ranges::find(known, x.what) != known.end())
+  if (std::ranges::contains(known, x.what))
     return std::nullopt;
   if (known.size() >= permissions_per_role_max)
     return too_many("permissions per role", permissions_per_role_max);
@@ -165,7 +165,7 @@ std::vector<change> steps_of(const access_state& state, const role_change& x) {
   });
   // A user must not inherit the permissions of an earlier one with the same name.
   if (is_unused && state.permissions.contains(x.role)
-      && (removes_user || std::ranges::count(x.add_users, x.role) > 0))
+      && (removes_user || std::ranges::contains(x.add_users, x.role)))
     steps.emplace_back(remove_role{x.role, {}});
   for (auto& user : x.add_users)
     if (!state.has_role(user, x.role))

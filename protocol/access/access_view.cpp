@@ -16,8 +16,8 @@ access_view::access_view(std::shared_ptr<const access_state> state) : state_(std
   for (auto& [role, permissions] : state_->permissions) {
     std::vector<grant> grants;
     for (auto& x : permissions)
-      grants.push_back({resource_pattern(x.resource), x.action.find('r') != x.action.npos,
-                        x.action.find('w') != x.action.npos});
+      grants.push_back(
+        {resource_pattern(x.resource), x.action.contains('r'), x.action.contains('w')});
     by_role[role] = std::make_shared<const std::vector<grant>>(std::move(grants));
   }
   for (auto& [name, record] : state_->users) {
@@ -85,7 +85,7 @@ std::vector<std::string> access_view::names_of(const outside_user& who) const {
   });
   auto [first, end] = names_by_account_.equal_range(who.account);
   for (auto i = first; i != end; ++i)
-    if (std::ranges::find(names, i->second) == names.end())
+    if (!std::ranges::contains(names, i->second))
       names.emplace_back(i->second);
   return names;
 }

@@ -14,8 +14,7 @@ constexpr std::string_view any_resource = "*";
 
 bool can_be_granted(const access_request& x) {
   auto resource = resource_of(x);
-  return !check_resource(resource) && is_valid_utf8(resource)
-         && x.namespace_id.find(':') == x.namespace_id.npos;
+  return !check_resource(resource) && is_valid_utf8(resource) && !x.namespace_id.contains(':');
 }
 
 } // namespace

@@ -74,7 +74,7 @@ std::optional<std::string> check_password(std::string_view password) {
     return "password is blank";
   if (password.size() > password_bytes_max)
     return "Password length must not exceed 72 characters";
-  if (password.find('\0') != password.npos)
+  if (password.contains('\0'))
     return "password contains a zero byte";
   return std::nullopt;
 }

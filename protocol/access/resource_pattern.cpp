@@ -71,8 +71,8 @@ bool resource_pattern::matches(const access_request& x) const {
   if (x.needed.what == protection::kind::fixed)
     return !namespace_id_ && matches_wildcards(x.needed.resource, rest_);
   // A wildcard for the group would also match the start of a name such as `x:naming/y`.
-  if (x.needed.what == protection::kind::ai && rest_.find(":ai/") == rest_.npos
-      && (rest_.find(":naming/") != rest_.npos || rest_.find(":config/") != rest_.npos))
+  if (x.needed.what == protection::kind::ai && !rest_.contains(":ai/")
+      && (rest_.contains(":naming/") || rest_.contains(":config/")))
     return false;
   auto ns = namespace_or_public(x.namespace_id);
   if (namespace_id_)

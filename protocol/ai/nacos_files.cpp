@@ -40,7 +40,7 @@ bool is_file_of_nacos(const config_key& x) {
     if (group.starts_with(start)) {
       auto rest = group.substr(start.size());
       // Without the encoding, the group of a skill looks like one of users.
-      bool is_distinct = start != skill_files || rest.find("__enc.") != rest.npos;
+      bool is_distinct = start != skill_files || rest.contains("__enc.");
       return (is_distinct && !name_in_group(rest).empty()) || !hex_after("sha256.", rest).empty()
              || (start == skill_files && x.data_id == "skill_index.json")
              || (start == agent_spec_files && x.data_id == "agentspec_index.json");

@@ -19,7 +19,7 @@ constexpr std::array<std::string_view, 3> version_state_names = {"draft", "onlin
 bool consists_of(std::string_view x, std::string_view others, bool allows_capitals = true) {
   return !x.empty() && std::ranges::all_of(x, [&](char c) {
     return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z')
-           || (allows_capitals && c >= 'A' && c <= 'Z') || others.find(c) != others.npos;
+           || (allows_capitals && c >= 'A' && c <= 'Z') || others.contains(c);
   });
 }
 

@@ -15,7 +15,7 @@ namespace nacre::ai {
 namespace {
 
 bool is_text_file(const std::string& content) {
-  return content.find('\0') == std::string::npos && is_valid_utf8(content);
+  return !content.contains('\0') && is_valid_utf8(content);
 }
 
 std::string_view main_field_of(resource_kind kind) {
@@ -27,7 +27,7 @@ std::string_view why_unsafe_path(std::string_view path) {
   if (path.starts_with('/') || path.substr(std::min<std::size_t>(path.size(), 1)).starts_with(':'))
     return "is absolute";
   // The Python SDK refuses the whole archive for this, even inside a name.
-  if (path.find("..") != path.npos)
+  if (path.contains(".."))
     return "contains ..";
   auto is_invalid = [](char c) { return static_cast<unsigned char>(c) < ' ' || c == '\\'; };
   auto is_no_name = [](std::string_view part) { return part.empty() || part == "."; };

@@ -25,7 +25,7 @@ metadata_map other_metadata(const metadata_map& there, const metadata_map& here)
     if (entry.first.starts_with("dubbo"))
       return {};
     if (!entry.first.starts_with("preserved.") && !entry.first.starts_with("nacre.")
-        && std::ranges::find(here, entry) == here.end())
+        && !std::ranges::contains(here, entry))
       other.push_back(entry);
   }
   return make_metadata(std::move(other));

@@ -28,7 +28,7 @@ std::string merged_items(std::string_view ours, std::string_view theirs) {
   std::string result(ours);
   auto known = split(ours, ',');
   for (auto item : split(theirs, ','))
-    if (!item.empty() && std::ranges::find(known, item) == known.end())
+    if (!item.empty() && !std::ranges::contains(known, item))
       result.append(result.empty() ? "" : ",").append(item);
   return result;
 }

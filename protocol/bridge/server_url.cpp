@@ -21,7 +21,7 @@ std::optional<server_url> parse_server_url(std::string_view text) {
   if (!parts->target.empty())
     x.context_path = parts->folder();
   constexpr std::uint16_t port_max = 65535 - 1000;
-  if (x.port == 0 || x.port > port_max || x.host.find('%') != std::string::npos)
+  if (x.port == 0 || x.port > port_max || x.host.contains('%'))
     return std::nullopt;
   return x;
 }

@@ -324,7 +324,7 @@ bool changes_details(const publish& x, const config_entry* entry, bool counts_de
              return known_type(value) != known.type()
                     && (counts_defaults || known_type(value) != "text");
            bool is_detail = name == rule_detail || name == priority_detail
-                            || std::ranges::count(detail_names, name) > 0;
+                            || std::ranges::contains(detail_names, name);
            return is_detail && value != known.detail(name) && (counts_defaults || !value.empty());
          });
 }

@@ -110,7 +110,7 @@ complaint check_config_key(const config_key& x) {
 }
 
 complaint check_config_details(std::string_view group, const config_details& x) {
-  bool is_ai = std::ranges::find(ai_groups, group) != std::end(ai_groups);
+  bool is_ai = std::ranges::contains(ai_groups, group);
   auto app_max = is_ai ? ai_name_chars_max : app_name_chars_max;
   auto tag_max = tag_chars_max + (is_ai ? ai_name_chars_max : 0);
   if (auto app = x.find("appName"); app != x.end() && utf16_length(app->second) > app_max)

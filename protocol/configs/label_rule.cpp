@@ -84,7 +84,7 @@ complaint check_labelled_clients(const labelled_clients& x) {
 }
 
 bool has_several_conditions(std::string_view rule) {
-  return rule.find("&&") != rule.npos || rule.find("||") != rule.npos;
+  return rule.contains("&&") || rule.contains("||");
 }
 
 std::int32_t priority_of(const config_version& x) {

@@ -22,7 +22,7 @@ rejected_publish not_utf8(const std::string& what) {
 std::optional<rejected_publish> check_content(publish_fields& x) {
   if (x.is_stored)
     return std::nullopt;
-  bool has_zero = x.content.find('\0') != std::string::npos;
+  bool has_zero = x.content.contains('\0');
   auto text = file_text(std::move(x.content));
   if (!text)
     return not_utf8("the content of " + x.key.data_id

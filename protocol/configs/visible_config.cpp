@@ -35,7 +35,7 @@ bool lists_client(std::string_view clients, std::string_view ip) {
   auto listed = split(clients, ',');
   if (std::ranges::any_of(listed, [&](auto x) { return trim(x) == ip; }))
     return true;
-  if (clients.find('/') == clients.npos)
+  if (!clients.contains('/'))
     return false;
   auto address = parse_ip_address(ip);
   return address && std::ranges::any_of(listed, [&](auto x) {

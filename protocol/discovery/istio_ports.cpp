@@ -21,7 +21,7 @@ constexpr std::uint16_t server_first_ports[] = {21, 22, 25, 110, 143, 587, 3306,
 /// Envoy rejects its own listener if an entry has the same port.
 constexpr std::uint16_t sidecar_ports[] = {15'000, 15'001, 15'006, 15'008, 15'020, 15'021, 15'090};
 
-bool is_among(const auto& all, const auto& x) { return std::ranges::find(all, x) != std::end(all); }
+bool is_among(const auto& all, const auto& x) { return std::ranges::contains(all, x); }
 
 /// Empty if the instance has none.
 std::string_view value_of(const service_target& x, std::string_view key) {

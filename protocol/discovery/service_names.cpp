@@ -16,7 +16,7 @@ std::string with_hyphens(std::string_view text) {
 std::optional<std::string> host_name_of(const service_key_view& service) {
   auto name = with_hyphens(service.name) + '.' + with_hyphens(service.group) + '.'
               + with_hyphens(service.namespace_id);
-  if (!is_host_name(name) || service.namespace_id.find('.') != std::string_view::npos)
+  if (!is_host_name(name) || service.namespace_id.contains('.'))
     return std::nullopt;
   return name;
 }

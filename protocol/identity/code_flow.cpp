@@ -31,7 +31,7 @@ login_attempt start_attempt(std::string redirect_uri, std::string_view random, s
 std::string login_page_url(const login_attempt& x, const provider_endpoints& endpoints,
                            const oidc_options& opts) {
   auto url = endpoints.login_url;
-  url += url.find('?') == url.npos ? '?' : '&';
+  url += !url.contains('?') ? '?' : '&';
   return url + "response_type=code&client_id=" + url_encoded(opts.client_id)
          + "&redirect_uri=" + url_encoded(x.redirect_uri) + "&scope=" + url_encoded(opts.scope)
          + "&state=" + x.state() + "&nonce=" + x.nonce()

@@ -17,7 +17,7 @@ std::string with_ldap_escapes(std::string_view value, std::string_view special) 
   std::string result;
   for (char c : value) {
     auto byte = static_cast<unsigned char>(c);
-    if (byte < ' ' || special.find(c) != special.npos)
+    if (byte < ' ' || special.contains(c))
       result.append({'\\', hex_digits[byte / 16], hex_digits[byte % 16]});
     else
       result += c;
@@ -50,8 +50,7 @@ std::string escaped_for_dn(std::string_view value) {
 
 bool is_possible_ldap_password(std::string_view password) {
   constexpr std::size_t bytes_max = 1'024;
-  return !is_blank(password) && password.size() <= bytes_max
-         && password.find('\0') == password.npos;
+  return !is_blank(password) && password.size() <= bytes_max && !password.contains('\0');
 }
 
 bool is_distinguished_name(std::string_view name) {
@@ -118,7 +117,7 @@ std::string namesake_filter(const ldap_options& opts, std::span<const std::strin
                          "(objectClass=groupOfUniqueNames)(objectClass=groupOfMembers)";
   // An entry also counts as a group if it has one of the filter's member attributes.
   for (auto item : split(opts.group_filter, '('))
-    if (item.find('{') != item.npos)
+    if (item.contains('{'))
       is_group.append("(").append(item.substr(0, item.find_first_of(":=~<>"))).append("=*)");
   return "(&(|" + any + ")(|" + is_group + "))";
 }

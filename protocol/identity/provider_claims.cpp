@@ -47,7 +47,7 @@ void add_groups(std::vector<std::string>& groups, const json_value& claims,
     listed_in_option(opts.roles_claim == oidc_options().roles_claim ? "" : opts.admin_roles);
   for (auto& claim : listed_in_option(opts.group_claims))
     for (auto& group : claim_texts(claim_at(claims, claim, opts)))
-      if (std::ranges::find(reserved, group) == reserved.end())
+      if (!std::ranges::contains(reserved, group))
         groups.push_back(std::move(group));
 }
 

@@ -51,9 +51,7 @@ std::string_view check_audience(const json_value& claims, const oidc_options& op
                                 token_use::kind use) {
   constexpr std::string_view other_audience = "token has another audience";
   auto audience = claim_texts(claims["aud"]);
-  auto is_listed = [&](const std::string& x) {
-    return std::ranges::find(audience, x) != audience.end();
-  };
+  auto is_listed = [&](const std::string& x) { return std::ranges::contains(audience, x); };
   auto party = claims["azp"].string();
   if (use == token_use::kind::id)
     return is_listed(opts.client_id) && party.value_or(opts.client_id) == opts.client_id

@@ -24,7 +24,7 @@ bool is_visible(char c) { return c > 0x20 && c < 0x7F; }
 bool is_token(std::string_view text) {
   constexpr std::string_view delimiters = "\"(),/:;<=>?@[\\]{}";
   return !text.empty() && std::ranges::all_of(text, [&](char c) {
-    return is_visible(c) && delimiters.find(c) == delimiters.npos;
+    return is_visible(c) && !delimiters.contains(c);
   });
 }
 
@@ -77,7 +77,7 @@ complaint check_path(std::string_view path) {
 
 complaint check_header(std::string_view text, std::size_t number) {
   auto which = "its header " + std::to_string(number);
-  if (text.find(':') == text.npos)
+  if (!text.contains(':'))
     return illegal(which + " has no ':'");
   auto [name, value] = cut(text);
   if (!is_token(name))
@@ -106,7 +106,7 @@ bool begins_status_line(std::string_view bytes) {
       return false;
   }
   return bytes.size() <= status_line_bytes_min
-         || std::string_view(" \r\n").find(bytes[status_line_bytes_min]) != std::string_view::npos;
+         || std::string_view(" \r\n").contains(bytes[status_line_bytes_min]);
 }
 
 /// Returns the size of the head, including the empty line after it. 0 if that has not arrived.

@@ -25,7 +25,7 @@ bool is_host(std::string_view text) {
 }
 
 bool is_ipv6(std::string_view text) {
-  return text.find(':') != text.npos && std::ranges::all_of(text, [](unsigned char c) {
+  return text.contains(':') && std::ranges::all_of(text, [](unsigned char c) {
            return std::isxdigit(c) != 0 || c == ':' || c == '.' || c == '%';
          });
 }

@@ -18,7 +18,7 @@ bool matches_item(std::string_view pattern, std::string_view text) {
   if (open_end)
     core.remove_suffix(1);
   if (open_begin && open_end)
-    return text.find(core) != std::string_view::npos;
+    return text.contains(core);
   return open_begin ? text.ends_with(core) : open_end ? text.starts_with(core) : text == core;
 }
 

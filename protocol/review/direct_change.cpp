@@ -10,7 +10,7 @@ namespace {
 bool is_exempt(const review_policy& policy, const config_key& key, const std::string& user,
                std::string_view by) {
   auto lists = [](const std::vector<std::string>& names, const std::string& name) {
-    return std::ranges::find(names, name) != names.end();
+    return std::ranges::contains(names, name);
   };
   return lists(policy.exempt_groups, key.group)
          || (lists(policy.exempt_users, user) && by.starts_with(user + '@'));

@@ -17,7 +17,7 @@ template <class Draft>
 bool is_author(const Draft& x, const access_view::user& who) {
   if (are_comparable(x.author_account, who.account))
     return x.author_account == who.account;
-  return x.author == who.name || std::ranges::count(who.names, x.author) > 0;
+  return x.author == who.name || std::ranges::contains(who.names, x.author);
 }
 
 /// Whether the user is certainly another person than the author. Another account with the same name

@@ -6,7 +6,7 @@ namespace nacre {
 
 bool review_state::exempts_anywhere(const std::string& user) const {
   return std::ranges::any_of(
-    policies, [&](auto& x) { return std::ranges::count(x.second.exempt_users, user) > 0; });
+    policies, [&](auto& x) { return std::ranges::contains(x.second.exempt_users, user); });
 }
 
 configs::change as_config_change(proposal x) {

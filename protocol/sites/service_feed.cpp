@@ -58,7 +58,7 @@ std::optional<std::string> pattern_of_services(std::string_view text) {
   auto group = mark == rest.npos ? default_group : rest.substr(0, mark);
   auto name = mark == rest.npos ? rest : rest.substr(mark + 2);
   auto has_inner_star = [](std::string_view x) {
-    return x.size() > 2 && x.substr(1, x.size() - 2).find('*') != x.npos;
+    return x.size() > 2 && x.substr(1, x.size() - 2).contains('*');
   };
   auto pattern = std::string(space).append(">>").append(group).append(">>").append(name);
   if (pattern.size() > watch_text_bytes_max || check_names({.namespace_id = space})

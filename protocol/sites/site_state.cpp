@@ -58,7 +58,7 @@ bool is_written_by_providers(std::string_view group) {
     "mcp-tools",         "mcp-resources", "agent",      "agent-version"};
   // Dubbo stores remote metadata in a group whose name is an MD5.
   constexpr std::size_t md5_chars = 32;
-  return std::ranges::find(names, group) != std::end(names)
+  return std::ranges::contains(names, group)
          || (group.size() == md5_chars && is_dubbo_revision(group));
 }
 

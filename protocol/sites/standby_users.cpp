@@ -33,8 +33,7 @@ bool covers(const std::vector<permission>& held, const permission& wanted) {
   // A pattern that matches the stars of another one as text also matches all that they stand for.
   return std::ranges::all_of(wanted.action, [&](char action) {
     return std::ranges::any_of(held, [&](auto& x) {
-      return x.action.find(action) != x.action.npos
-             && matches_wildcards(wanted.resource, x.resource);
+      return x.action.contains(action) && matches_wildcards(wanted.resource, x.resource);
     });
   });
 }

@@ -37,9 +37,8 @@ bool may_be_no_string(std::string_view plain) {
   static constexpr auto words = std::to_array<std::string_view>(
     {"true", "True", "TRUE", "false", "False", "FALSE", "yes", "Yes",  "YES",  "no",  "No",
      "NO",   "on",   "On",   "ON",    "off",   "Off",   "OFF", "null", "Null", "NULL"});
-  return plain.empty()
-         || std::string_view("0123456789+-.~").find(plain[0]) != std::string_view::npos
-         || std::ranges::find(words, plain) != words.end();
+  return plain.empty() || std::string_view("0123456789+-.~").contains(plain[0])
+         || std::ranges::contains(words, plain);
 }
 
 /// Whether Spring reads an empty value with this tag.
@@ -267,7 +266,7 @@ private:
 
   std::string_view text_;
   const time_limit& is_over_;
-  bool has_tabs_ = text_.find('\t') != std::string_view::npos;
+  bool has_tabs_ = text_.contains('\t');
   yaml_tab_finder tabs_{text_};
   bool is_late_ = false;
   std::size_t read_ = 0;

@@ -36,7 +36,7 @@ std::optional<std::string> file_text(std::string bytes) {
   else if (is_valid_utf8(all))
     text = std::move(bytes);
   // Without a byte order mark, UTF-16 looks like UTF-8 with a zero byte in each character.
-  if (text && text->find('\0') != text->npos)
+  if (text && text->contains('\0'))
     return std::nullopt;
   return text;
 }

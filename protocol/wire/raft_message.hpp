@@ -35,8 +35,8 @@ struct membership {
   auto fields() { return std::tie(voters, learners); }
   friend bool operator==(const membership&, const membership&) = default;
 
-  bool has_voter(member_id x) const { return std::ranges::find(voters, x) != voters.end(); }
-  bool has_learner(member_id x) const { return std::ranges::find(learners, x) != learners.end(); }
+  bool has_voter(member_id x) const { return std::ranges::contains(voters, x); }
+  bool has_learner(member_id x) const { return std::ranges::contains(learners, x); }
 };
 
 enum class entry_kind : std::uint8_t {

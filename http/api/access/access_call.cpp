@@ -45,7 +45,7 @@ reply matching_names(const http_call& c, std::string_view key,
   json_writer out;
   out.begin_array();
   for (auto name : names)
-    if (name.find(part) != name.npos)
+    if (name.contains(part))
       out.string(name);
   out.end_array();
   return c.value(out);

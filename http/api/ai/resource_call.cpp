@@ -197,7 +197,7 @@ reply list_resources(const http_call& c,
     auto& x = row.outline;
     bool has_name =
       name.empty() || (is_exact ? x->name == name : find_ignore_case(x->name, name) != name.npos);
-    return !has_name || x->biz_tags.find(tag) == tag.npos;
+    return !has_name || !x->biz_tags.contains(tag);
   });
   return resource_page(c, all.size(), [&](auto& out, std::size_t i) {
     auto whole = ai::resource_of(c.context(), *all[i].entry); // null only if two md5s collide

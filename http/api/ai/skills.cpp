@@ -125,7 +125,7 @@ std::optional<reply> search_skills(http_call& c) {
     return !x->is_enabled || !x->latest()
            || !(query.empty() || has_query(x->name) || has_query(x->latest()->description))
            || !std::ranges::all_of(wanted,
-                                   [&](auto tag) { return std::ranges::count(tags, tag) > 0; });
+                                   [&](auto tag) { return std::ranges::contains(tags, tag); });
   });
   return resource_page(c, all.size(), [&](json_writer& out, std::size_t i) {
     auto& x = *all[i].outline;
@@ -195,7 +195,7 @@ std::optional<reply> upload_package(http_call& c) {
                overwrites = c.form_bool_or("overwrite", false)](ai::resource_change& change) {
     auto& x = change.edit_or_create();
     // The specification of skills forbids such names, but clients may depend on a stored one.
-    if (is_skill && x.versions.empty() && x.name.find("--") != std::string::npos)
+    if (is_skill && x.versions.empty() && x.name.contains("--"))
       throw ai::error{400, result_code::parameter_validate_error,
                       "a skill's name can only have single hyphens"};
     x.description = upload.description;

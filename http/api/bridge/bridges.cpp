@@ -276,7 +276,7 @@ std::optional<reply> show_verdict(http_call& c) {
 }
 
 bool is_waived(const std::string& codes, std::string_view code) {
-  return std::ranges::count(split(codes, ','), code) > 0;
+  return std::ranges::contains(split(codes, ','), code);
 }
 
 void with_all_obstacles(http_call& c, const bridge_link& link, const ticket_ptr& answer,

@@ -100,7 +100,7 @@ std::optional<reply> list_nodes(http_call& c) {
   for (auto& x : state)
     x = static_cast<char>(std::toupper(static_cast<unsigned char>(x)));
   constexpr std::string_view states[] = {"", "STARTING", "UP", "SUSPICIOUS", "DOWN", "ISOLATION"};
-  if (std::ranges::find(states, state) == std::end(states))
+  if (!std::ranges::contains(states, state))
     c.refuse(result_code::illegal_state, "Illegal state: " + std::string(c.optional("state")));
   return c.value(nodes_json(c, c.text("address", ""), state));
 }

@@ -35,7 +35,7 @@ std::optional<reply> promote(http_call& c) {
   auto entry = c.context().configs.table.find(key);
   const auto* gray = entry ? entry->gray(name) : nullptr;
   // The content below must be the one that the store compares.
-  if (!gray || c.if_version().find(version_of(*entry, name)) == std::string::npos)
+  if (!gray || !c.if_version().contains(version_of(*entry, name)))
     return conflict_reply(version_conflict_text);
   auto content = read_content(c.context(), gray->version);
   if (!content)

@@ -13,7 +13,7 @@ namespace {
 /// A text without `*` matches all values that contain it.
 std::string filter_pattern(const http_call& c, std::string_view parameter) {
   auto text = folded_case(c.search_text(c.optional(parameter)));
-  return text.empty() || text.find('*') != text.npos ? text : '*' + text + '*';
+  return text.empty() || text.contains('*') ? text : '*' + text + '*';
 }
 
 bool passes_filter(std::string_view value, const std::string& pattern) {
@@ -28,9 +28,7 @@ config_filter::config_filter(const http_call& c)
     in_content_(has_text_ && c.flag("inContent", false)),
     text_(in_content_ ? c.search_text(c.optional("text"), http_call::searched_content_bytes_max)
                       : c.search_text(c.optional("text"))),
-    text_pattern_(c.optional("text").find('*') == std::string_view::npos
-                    ? ""
-                    : folded_case(c.optional("text"))),
+    text_pattern_(!c.optional("text").contains('*') ? "" : folded_case(c.optional("text"))),
     data_id_(filter_pattern(c, "dataId")),
     group_(filter_pattern(c, "groupName")),
     application_(filter_pattern(c, "appName")),

@@ -76,8 +76,7 @@ std::optional<reply> poll_call(http_call& c) {
   if (!lines || is_blank(*lines))
     refuse_poll();
   // Java encodes the value twice.
-  auto text =
-    lines->find('%') == lines->npos ? std::string(*lines) : url_decoded(*lines).value_or("");
+  auto text = !lines->contains('%') ? std::string(*lines) : url_decoded(*lines).value_or("");
   auto configs = read_lines(c, text);
   require_permissions(c, configs);
   http_config_reader reader(c);

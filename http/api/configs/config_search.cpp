@@ -17,8 +17,7 @@ bool matches(std::string_view text, std::string_view wanted, bool is_pattern) {
 bool has_any(std::string_view text, std::string_view wanted) {
   auto others = split(wanted, ',');
   auto all = split(text, ',');
-  return std::ranges::any_of(all,
-                             [&](auto x) { return std::ranges::find(others, x) != others.end(); });
+  return std::ranges::any_of(all, [&](auto x) { return std::ranges::contains(others, x); });
 }
 
 } // namespace
@@ -50,7 +49,7 @@ found_configs find_configs(const http_call& c, std::size_t limit) {
   };
   auto& table = c.context().configs.table;
   auto is_name = [&](std::string_view x) {
-    return !x.empty() && !(has_patterns && x.find('*') != x.npos);
+    return !x.empty() && !(has_patterns && x.contains('*'));
   };
   if (!is_name(data_id) || !is_name(group))
     return first_configs(*table.unsorted(space), is_wanted, is_created_earlier, limit);

@@ -50,7 +50,7 @@ std::vector<std::string> exempt_names(const http_call& c, const std::string& key
     if (name.size() > author_bytes_max || !is_valid_utf8(name))
       refuse_review(400, "the names in " + key + " must be UTF-8 text of at most "
                            + std::to_string(author_bytes_max) + " bytes");
-    if (name.find('*') != name.npos)
+    if (name.contains('*'))
       refuse_review(400, key + " takes whole names, and no patterns with *");
     if (!name.empty())
       names.emplace(name);

@@ -113,7 +113,7 @@ void check_site(const followed_site& x) {
     refuse_parameter("name 1 to 32 nodes of the site, for example "
                      "https://10.1.0.1:8848,https://10.1.0.2:8848");
   check_site_tls(x);
-  if (x.username.find(':') != std::string::npos)
+  if (x.username.contains(':'))
     refuse_parameter("the name of the user can't contain a colon");
   if (!x.username.empty() && x.password.empty())
     refuse_parameter("the password is empty. To get a new one, run nacre sites allow "
@@ -130,7 +130,7 @@ void check_site_password(const followed_site& x, const followed_site* known) {
   for (auto& text : x.servers) {
     auto server = parse_server_url(text).value_or(server_url());
     bool has_got_it =
-      known && !known->password.empty() && std::ranges::count(known->servers, text) > 0;
+      known && !known->password.empty() && std::ranges::contains(known->servers, text);
     if (!server.uses_tls && !is_loopback_host(server.host) && !has_got_it)
       refuse_parameter("the password would reach " + text
                        + " as plain text. Use https://. To accept plain text, use --yes, or "
@@ -197,7 +197,7 @@ min_scope read_min_scope(const http_call& c) {
   if (auto why =
         check_names({.namespace_id = x.namespace_id, .service_name = x.name, .group = x.group}))
     refuse_parameter(*why);
-  if (x.name.find('*') != std::string::npos || x.group.find('*') != std::string::npos)
+  if (x.name.contains('*') || x.group.contains('*'))
     refuse_parameter("min is set for one service or for a whole namespace, not for a pattern");
   return x;
 }

@@ -41,7 +41,7 @@ std::string sample_token(const http_call& c) {
 /// A follower of some groups learns nothing about the others.
 bool concerns(const read_rights& rights, const std::string& space, const permission& x) {
   std::string group(split(x.resource, ':').at(1));
-  return group.find('*') != group.npos || rights.may_read(service_key_view{space, group, {}})
+  return group.contains('*') || rights.may_read(service_key_view{space, group, {}})
          || rights.may_read(config_key{space, group, {}});
 }
 
