@@ -112,17 +112,17 @@ error describe_agent_spec(uploaded_resource& x) {
 
 } // namespace
 
-std::variant<uploaded_resource, error> read_resource_zip(resource_kind kind, std::string_view bytes,
-                                                         std::size_t bytes_max) {
+std::expected<uploaded_resource, error>
+read_resource_zip(resource_kind kind, std::string_view bytes, std::size_t bytes_max) {
   uploaded_resource x;
   if (auto failed = unpack(bytes, bytes_max, x.files))
-    return failed;
+    return std::unexpected(failed);
   if (auto failed = enter_folder_of(row_of(kind).main_file, x.files))
-    return failed;
+    return std::unexpected(failed);
   if (auto failed = kind == resource_kind::skill ? describe_skill(x) : describe_agent_spec(x))
-    return failed;
+    return std::unexpected(failed);
   if (auto failed = check_names(x, row_of(kind).main_file))
-    return failed;
+    return std::unexpected(failed);
   return x;
 }
 

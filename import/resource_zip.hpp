@@ -1,8 +1,8 @@
 #pragma once
 
+#include <expected>
 #include <string>
 #include <string_view>
-#include <variant>
 #include <vector>
 
 #include "protocol/ai/version_content.hpp"
@@ -22,7 +22,7 @@ struct uploaded_resource {
 };
 
 /// Pure, any thread. @param bytes_max for all files. A larger archive is not unpacked
-std::variant<uploaded_resource, error> read_resource_zip(resource_kind kind, std::string_view bytes,
-                                                         std::size_t bytes_max);
+std::expected<uploaded_resource, error>
+read_resource_zip(resource_kind kind, std::string_view bytes, std::size_t bytes_max);
 
 } // namespace nacre::ai

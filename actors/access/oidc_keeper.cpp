@@ -112,9 +112,9 @@ void oidc_keeper_state::on(const discovery_answered& msg) {
   if (auto why = provider_problem(msg.answer); !why.empty())
     return finish_loading(discovery_url(issuer) + ": " + why);
   auto found = read_discovery(msg.answer.body, issuer, context->options.access.oidc.allows_http);
-  if (auto* why = std::get_if<std::string>(&found))
-    return finish_loading(*why);
-  auto& endpoints = std::get<provider_endpoints>(found);
+  if (!found)
+    return finish_loading(found.error());
+  auto& endpoints = *found;
   bool are_keys_recent =
     context->clock.steady() < keys_loaded + keys_lifetime(context->options.access.oidc);
   if (served.empty() && problem.empty() && are_keys_recent

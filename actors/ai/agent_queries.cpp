@@ -26,16 +26,17 @@ service_ref service_of_agent(const node_context& node, const agent_name& agent,
   return agent_place(node, agent).service(version);
 }
 
-std::variant<std::string, error> describe_agent(node_context& node, const agent_query& x) {
+std::expected<std::string, error> describe_agent(node_context& node, const agent_query& x) {
   agent_place place(node, x.agent);
   auto agent = agent_in(read_object(node, place.list(), x.waits));
   if (!agent)
-    return no_agent(x.agent.name);
+    return std::unexpected(no_agent(x.agent.name));
   auto& version = x.version.empty() ? agent->latest : x.version;
   auto stored = agent->find(version) ? read_object(node, place.card(version), x.waits) : nullptr;
   if (!stored)
-    return error{404, result_code::agent_version_not_found,
-                 "agent `" + x.agent.name + "` version `" + version + "` not found"};
+    return std::unexpected(
+      error{404, result_code::agent_version_not_found,
+            "agent `" + x.agent.name + "` version `" + version + "` not found"});
   stored = for_sdks(std::move(stored), card_type);
   auto card = stored->root();
   auto type = registration_type_of(card, *agent);
@@ -54,23 +55,24 @@ std::variant<std::string, error> describe_agent(node_context& node, const agent_
       write_card(out.begin_object(), card, registered,
                  chosen_interface(registered, own.front().transport, x.choice));
   } catch (const too_large&) {
-    return too_large_error("the interfaces of this card", "release it with fewer or shorter ones");
+    return std::unexpected(
+      too_large_error("the interfaces of this card", "release it with fewer or shorter ones"));
   }
   out.field("registrationType", type)
     .field("latestVersion", x.for_sdk ? x.version.empty() : version == agent->latest);
   return out.end_object().take();
 }
 
-std::variant<std::string, error> versions_of_agent(node_context& node, const agent_name& name) {
+std::expected<std::string, error> versions_of_agent(node_context& node, const agent_name& name) {
   auto agent = agent_in(read_object(node, agent_place(node, name).list()));
   if (!agent)
-    return no_agent(name.name);
+    return std::unexpected(no_agent(name.name));
   json_writer out;
   write_versions_of(out, *agent);
   return out.take();
 }
 
-std::variant<page, error> list_agents(node_context& node, const page_query& x) {
+std::expected<page, error> list_agents(node_context& node, const page_query& x) {
   return read_page(node, x, agents_group, card_type, name_of_agent, [&](const json_value& list) {
     auto latest = text_of(list["latestPublishedVersion"]);
     auto protocol = text_of(list["protocolVersion"]);

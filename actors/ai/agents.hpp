@@ -1,7 +1,7 @@
 #pragma once
 
+#include <expected>
 #include <string>
-#include <variant>
 
 #include "actors/ai/agent_card.hpp"
 #include "actors/ai/release_plan.hpp"
@@ -28,7 +28,7 @@ struct agent_query {
 };
 
 /// The card of a version as JSON, or why there is none.
-std::variant<std::string, error> describe_agent(node_context& node, const agent_query& x);
+std::expected<std::string, error> describe_agent(node_context& node, const agent_query& x);
 
 struct agent_release {
   enum class kind : std::uint8_t { release, create, update };
@@ -54,9 +54,9 @@ void remove_agent(const node_context_ptr& node, const agent_name& agent, const s
 service_ref service_of_agent(const node_context& node, const agent_name& agent,
                              std::string_view version);
 
-std::variant<page, error> list_agents(node_context& node, const page_query& x);
+std::expected<page, error> list_agents(node_context& node, const page_query& x);
 
 /// JSON array of an agent's versions, or why there are none.
-std::variant<std::string, error> versions_of_agent(node_context& node, const agent_name& agent);
+std::expected<std::string, error> versions_of_agent(node_context& node, const agent_name& agent);
 
 } // namespace nacre::ai

@@ -94,10 +94,10 @@ std::vector<config_entry_ptr> entries_of(const node_context& node, const std::st
   return all;
 }
 
-std::variant<page, error> read_page(node_context& node, const page_query& x, std::string_view group,
-                                    std::string_view type,
-                                    std::string_view (*name_of)(const config_entry&),
-                                    const std::function<std::string(const json_value&)>& item_of) {
+std::expected<page, error> read_page(node_context& node, const page_query& x,
+                                     std::string_view group, std::string_view type,
+                                     std::string_view (*name_of)(const config_entry&),
+                                     const std::function<std::string(const json_value&)>& item_of) {
   std::vector<std::pair<std::string, config_key>> all;
   for (auto& entry : entries_of(node, x.namespace_id, group)) {
     std::string name(name_of(*entry));
@@ -113,7 +113,7 @@ std::variant<page, error> read_page(node_context& node, const page_query& x, std
     if (auto stored = for_sdks(read_object(node, all[i].second), type))
       bytes += found.items.emplace_back(item_of(stored->root())).size();
     if (bytes > repeated_bytes_max)
-      return too_large_error("the page", "use a smaller pageSize");
+      return std::unexpected(too_large_error("the page", "use a smaller pageSize"));
   }
   return found;
 }

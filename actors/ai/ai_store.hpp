@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <variant>
 #include <vector>
 
 #include "actors/node_context.hpp"
@@ -102,10 +102,10 @@ struct page_query {
 
 /// @param name_of reads the name from the details of a list of versions
 /// @param item_of returns the JSON for a list of versions, which has the fields of `type`
-std::variant<page, error> read_page(node_context& node, const page_query& x, std::string_view group,
-                                    std::string_view type,
-                                    std::string_view (*name_of)(const config_entry&),
-                                    const std::function<std::string(const json_value&)>& item_of);
+std::expected<page, error> read_page(node_context& node, const page_query& x,
+                                     std::string_view group, std::string_view type,
+                                     std::string_view (*name_of)(const config_entry&),
+                                     const std::function<std::string(const json_value&)>& item_of);
 
 /// The name of the service with the addresses of a version. No two releases have the same one.
 std::string service_name_of(std::string_view name, std::string_view version);

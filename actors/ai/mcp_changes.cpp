@@ -19,15 +19,15 @@ bool is_uuid(std::string_view id) {
 }
 
 /// A server without versions. @param id empty to choose one
-std::variant<server_record, error> new_server(release_plan& plan, const std::string& space,
-                                              const std::string& name, const std::string& id) {
+std::expected<server_record, error> new_server(release_plan& plan, const std::string& space,
+                                               const std::string& name, const std::string& id) {
   auto is_taken = [&](const std::string& x) { return plan.find(list_key(space, x)); };
   if (!id.empty() && !is_uuid(id))
-    return error{400, result_code::parameter_validate_error,
-                 "`serverSpecification.id` is not a UUID"};
+    return std::unexpected(
+      error{400, result_code::parameter_validate_error, "`serverSpecification.id` is not a UUID"});
   if (!id.empty() && is_taken(id))
-    return error{409, result_code::resource_conflict,
-                 "mcp server with the id `" + id + "` " + phrases::has_existed};
+    return std::unexpected(error{409, result_code::resource_conflict,
+                                 "mcp server with the id `" + id + "` " + phrases::has_existed});
   server_record x;
   x.space = space;
   x.id = id.empty() ? id_for(space, name) : id;
@@ -37,29 +37,29 @@ std::variant<server_record, error> new_server(release_plan& plan, const std::str
 }
 
 /// The server that a release changes or creates, as it is now.
-std::variant<server_record, error> server_for(release_plan& plan, const mcp_release& x,
-                                              const mcp_specification& wanted) {
+std::expected<server_record, error> server_for(release_plan& plan, const mcp_release& x,
+                                               const mcp_specification& wanted) {
   auto& space = x.server.namespace_id;
   auto& name = wanted.name;
   if (x.what != mcp_release::kind::update) {
     auto found = find_server(plan, {space, name});
-    if (std::holds_alternative<error>(found))
+    if (!found)
       return new_server(plan, space, name, wanted.id);
     if (x.what == mcp_release::kind::create)
-      return error{409, result_code::resource_conflict,
-                   "mcp server `" + name + "` " + phrases::has_existed
-                     + ", please update it rather than create"};
+      return std::unexpected(error{409, result_code::resource_conflict,
+                                   "mcp server `" + name + "` " + phrases::has_existed
+                                     + ", please update it rather than create"});
     return found;
   }
   bool has_known_id = !wanted.id.empty() && plan.find(list_key(space, wanted.id));
   auto found = find_server(plan, {space, name, has_known_id ? wanted.id : x.server.id});
-  if (auto* known = std::get_if<server_record>(&found); known && known->name != name) {
+  if (found && found->name != name) {
     if (auto refused = check_permission(plan.node, plan.by,
-                                        {needs_ai, access_action::write, space, {}, known->name}))
-      return refused;
+                                        {needs_ai, access_action::write, space, {}, found->name}))
+      return std::unexpected(refused);
     if (find_list(plan.node, {space, name}))
-      return error{409, result_code::resource_conflict,
-                   "mcp server `" + name + "` " + phrases::has_existed};
+      return std::unexpected(error{409, result_code::resource_conflict,
+                                   "mcp server `" + name + "` " + phrases::has_existed});
   }
   return found;
 }
@@ -197,9 +197,9 @@ error plan_release(release_plan& plan, const mcp_release& x) {
   if (auto invalid = wanted.check(plan.node))
     return invalid;
   auto found = server_for(plan, x, wanted);
-  if (auto* refused = std::get_if<error>(&found))
-    return *refused;
-  auto& server = std::get<server_record>(found);
+  if (!found)
+    return found.error();
+  auto& server = *found;
   if (!x.expected_md5.empty() && x.expected_md5 != md5_of_parts(plan, server))
     return {409, result_code::resource_conflict, phrases::mcp_server_changed};
   auto& version = wanted.version;
@@ -248,9 +248,9 @@ error plan_release(release_plan& plan, const mcp_release& x) {
 error plan_removal(release_plan& plan, const mcp_name& name, const std::string& version,
                    const std::string& expected_md5) {
   auto found = find_server(plan, name);
-  if (auto* missing = std::get_if<error>(&found))
-    return *missing;
-  auto& server = std::get<server_record>(found);
+  if (!found)
+    return found.error();
+  auto& server = *found;
   // A rename may have come after the check of the request.
   if (auto refused = check_permission(
         plan.node, plan.by, {needs_ai, access_action::write, server.space, {}, server.name}))
@@ -291,10 +291,9 @@ error plan_removal(release_plan& plan, const mcp_name& name, const std::string& 
 
 std::string md5_of_mcp_server(node_context& node, const mcp_name& server) {
   auto found = find_server(node, server);
-  auto* known = std::get_if<server_record>(&found);
   const author nobody;
   release_plan reader(node, nobody);
-  return known ? md5_of_parts(reader, *known) : "";
+  return found ? md5_of_parts(reader, *found) : "";
 }
 
 void store_mcp_server(const node_context_ptr& node, mcp_release x, release_done done) {

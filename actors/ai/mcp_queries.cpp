@@ -219,26 +219,27 @@ std::optional<stored_version> running_instead(node_context& node, const server_r
 }
 
 /// Notes the state before it reads it, so that a change in between makes the answer outdated.
-std::variant<poll_answer, error> render_details(node_context& node, const mcp_query& x) {
+std::expected<poll_answer, error> render_details(node_context& node, const mcp_query& x) {
   poll_answer answer;
   answer.configs_version = node.configs.table.version();
   answer.expires = node.clock.steady() + answers_last;
   auto found = find_server(node, x.server, x.waits);
-  if (auto* missing = std::get_if<error>(&found))
-    return *missing;
-  auto& server = std::get<server_record>(found);
+  if (!found)
+    return std::unexpected(found.error());
+  auto& server = *found;
   auto& wanted = x.version.empty() ? server.latest : x.version;
   auto version = read_version(node, server, wanted, x.waits, answer);
   if (!version.content)
-    return no_version(server, wanted);
+    return std::unexpected(no_version(server, wanted));
   if (x.for_sdk && x.version.empty()) // tools edit and remove what HTTP returns
     if (auto running = running_instead(node, server, version, x.waits, answer))
       version = *std::move(running);
   try {
     answer.json = write_details(node, server, *version.record, version.content->root(), x);
   } catch (const too_large&) {
-    return too_large_error("the addresses of this version",
-                           "release it with shorter paths and headers, or fewer front ends");
+    return std::unexpected(
+      too_large_error("the addresses of this version",
+                      "release it with shorter paths and headers, or fewer front ends"));
   }
   return answer;
 }
@@ -252,28 +253,28 @@ bool still_applies(const node_context& node, const poll_answer& x) {
 
 } // namespace
 
-std::variant<std::string, error> describe_mcp_server(node_context& node, const mcp_query& x) {
+std::expected<std::string, error> describe_mcp_server(node_context& node, const mcp_query& x) {
   // Neither namespaces nor names contain commas.
   auto query = x.server.namespace_id + ',' + x.server.name + ',' + x.version;
   if (auto known = x.for_sdk ? node.configs.mcp_answers.find(query) : nullptr;
       known && still_applies(node, *known))
     return known->json;
   auto made = render_details(node, x);
-  if (auto* missing = std::get_if<error>(&made))
-    return *missing;
-  auto& answer = std::get<poll_answer>(made);
+  if (!made)
+    return std::unexpected(made.error());
+  auto& answer = *made;
   if (x.for_sdk)
     node.configs.mcp_answers.keep(query, std::make_shared<const poll_answer>(answer),
                                   answer.json.size());
   return std::move(answer.json);
 }
 
-std::variant<std::vector<service_ref>, error>
+std::expected<std::vector<service_ref>, error>
 services_of_mcp_server(node_context& node, const mcp_name& name, const std::string& version) {
   auto found = find_server(node, name);
-  if (auto* missing = std::get_if<error>(&found))
-    return *missing;
-  auto& server = std::get<server_record>(found);
+  if (!found)
+    return std::unexpected(found.error());
+  auto& server = *found;
   std::vector<service_ref> services;
   for (auto& x : server.versions)
     if (version.empty() || x.version == version)
@@ -281,19 +282,19 @@ services_of_mcp_server(node_context& node, const mcp_name& name, const std::stri
         if (auto service = service_in(server.space, stored->root()))
           services.push_back(std::move(service));
   if (services.empty() && !version.empty())
-    return server.has(version) ? error{404, result_code::mcp_endpoint_service_not_found,
-                                       "mcp server `" + server.name + "` has no endpoint service"}
-                               : no_version(server, version);
+    return std::unexpected(server.has(version)
+                             ? error{404, result_code::mcp_endpoint_service_not_found,
+                                     "mcp server `" + server.name + "` has no endpoint service"}
+                             : no_version(server, version));
   return services;
 }
 
 std::string latest_mcp_version(node_context& node, const mcp_name& server) {
   auto found = find_server(node, server);
-  auto* known = std::get_if<server_record>(&found);
-  return known ? known->latest : std::string();
+  return found ? found->latest : std::string();
 }
 
-std::variant<page, error> list_mcp_servers(node_context& node, const page_query& x) {
+std::expected<page, error> list_mcp_servers(node_context& node, const page_query& x) {
   return read_page(node, x, lists_group, server_type, name_in_tags, [&](const json_value& list) {
     auto latest = latest_in(list);
     std::string detail;

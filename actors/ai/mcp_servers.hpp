@@ -1,8 +1,8 @@
 #pragma once
 
+#include <expected>
 #include <optional>
 #include <string>
-#include <variant>
 #include <vector>
 
 #include "actors/ai/release_plan.hpp"
@@ -29,7 +29,7 @@ struct mcp_query {
 };
 
 /// The details of a version as JSON, or why there are none.
-std::variant<std::string, error> describe_mcp_server(node_context& node, const mcp_query& x);
+std::expected<std::string, error> describe_mcp_server(node_context& node, const mcp_query& x);
 
 /// The name of the server with this id. Empty if there is none. May wait for the disk.
 std::string name_of_mcp_server(node_context& node, const std::string& namespace_id,
@@ -81,12 +81,12 @@ void remove_mcp_server(const node_context_ptr& node, const mcp_name& server,
 
 /// The services where the addresses of a server are registered, one for each version.
 /// @param version empty for all
-std::variant<std::vector<service_ref>, error>
+std::expected<std::vector<service_ref>, error>
 services_of_mcp_server(node_context& node, const mcp_name& server, const std::string& version);
 
 /// The latest version of a server. Empty if there is no such server.
 std::string latest_mcp_version(node_context& node, const mcp_name& server);
 
-std::variant<page, error> list_mcp_servers(node_context& node, const page_query& x);
+std::expected<page, error> list_mcp_servers(node_context& node, const page_query& x);
 
 } // namespace nacre::ai

@@ -8,11 +8,12 @@ namespace nacre::ai {
 
 namespace {
 
-std::variant<server_record, error> server_in(const stored_object_ptr& stored,
-                                             const mcp_name& name) {
+std::expected<server_record, error> server_in(const stored_object_ptr& stored,
+                                              const mcp_name& name) {
   if (!stored)
-    return error{404, result_code::mcp_server_not_found,
-                 "mcp server `" + (name.name.empty() ? name.id : name.name) + "` not found"};
+    return std::unexpected(
+      error{404, result_code::mcp_server_not_found,
+            "mcp server `" + (name.name.empty() ? name.id : name.name) + "` not found"});
   auto root = stored->root();
   server_record x;
   x.space = name.namespace_id;
@@ -91,18 +92,17 @@ std::optional<config_key> find_list(node_context& node, const mcp_name& x, patie
   return std::nullopt;
 }
 
-std::variant<server_record, error> find_server(node_context& node, const mcp_name& x,
-                                               patience waits) {
+std::expected<server_record, error> find_server(node_context& node, const mcp_name& x,
+                                                patience waits) {
   auto key = find_list(node, x, waits);
   return server_in(key ? read_object(node, *key, waits) : nullptr, x);
 }
 
-std::variant<server_record, error> find_server(release_plan& plan, const mcp_name& x) {
+std::expected<server_record, error> find_server(release_plan& plan, const mcp_name& x) {
   auto key = find_list(plan.node, x);
   auto found = server_in(key ? plan.read(*key) : nullptr, x);
   // The server may have been renamed between both reads.
-  auto* server = std::get_if<server_record>(&found);
-  return server && x.id.empty() && server->name != x.name ? server_in(nullptr, x) : found;
+  return found && x.id.empty() && found->name != x.name ? server_in(nullptr, x) : found;
 }
 
 error no_version(const server_record& x, const std::string& version) {

@@ -1,9 +1,9 @@
 #pragma once
 
 #include <algorithm>
+#include <expected>
 #include <optional>
 #include <string>
-#include <variant>
 #include <vector>
 
 #include "actors/ai/mcp_servers.hpp"
@@ -59,10 +59,10 @@ std::string latest_in(const json_value& list);
 /// The key of a server's list of versions.
 std::optional<config_key> find_list(node_context& node, const mcp_name& x,
                                     patience waits = patience::disk);
-std::variant<server_record, error> find_server(node_context& node, const mcp_name& x,
-                                               patience waits = patience::disk);
+std::expected<server_record, error> find_server(node_context& node, const mcp_name& x,
+                                                patience waits = patience::disk);
 /// The same for a change, which fails if the list changes meanwhile.
-std::variant<server_record, error> find_server(release_plan& plan, const mcp_name& x);
+std::expected<server_record, error> find_server(release_plan& plan, const mcp_name& x);
 error no_version(const server_record& x, const std::string& version);
 
 /// Adds the list of versions to the plan. It describes the latest version.

@@ -33,9 +33,9 @@ error check_part(const release_plan& plan, const proposal& part) {
   // As in Nacos, names may have letters of any script.
   auto made = configs::make_publish({.key = x->key, .content = "{}", .details = x->details},
                                     {.enabled = false});
-  if (auto* rejected = std::get_if<configs::rejected_publish>(&made))
+  if (!made)
     return {400, result_code::parameter_validate_error,
-            "the name or the version can't be stored: " + rejected->detail};
+            "the name or the version can't be stored: " + made.error().detail};
   return {};
 }
 

@@ -462,11 +462,11 @@ void config_exchange::publish_here(const config_key& key, fields content) {
   content.user = user_of_bridge(link_);
   bool is_new = content.expected_md5.empty();
   auto made = configs::make_publish(content, node_->checks);
-  if (std::holds_alternative<configs::rejected_publish>(made)) {
+  if (!made) {
     refused_[key] = *nacos::refusal_of(content, node_->checks);
     return;
   }
-  auto& publish = std::get<configs::publish>(made);
+  auto& publish = *made;
   if (is_new)
     publish.only_if = configs::publish::condition::is_new;
   change(key, std::move(publish));

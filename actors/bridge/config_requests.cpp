@@ -179,8 +179,7 @@ std::optional<bool> has_beta(const nacos_page& page) {
 complaint refusal_of(const configs::publish_fields& x, const param_check& checks) {
   return refusal_with_remedy(checks, [&](const param_check& rules) {
     auto made = configs::make_publish(x, rules);
-    auto* refused = std::get_if<configs::rejected_publish>(&made);
-    return refused ? complaint(refused->detail) : std::nullopt;
+    return made ? std::nullopt : complaint(made.error().detail);
   });
 }
 

@@ -55,8 +55,7 @@ instance_fields fields_of(const json_value& host) {
 complaint refusal_of(const instance_fields& x, const param_check& checks) {
   return refusal_with_remedy(checks, [&](const param_check& rules) {
     auto made = make_instance(instance_fields(x), rules, {.weight = false, .legal = false});
-    auto* refused = std::get_if<rejected>(&made);
-    return refused ? complaint(refused->detail) : std::nullopt;
+    return made ? std::nullopt : complaint(made.error().detail);
   });
 }
 
@@ -135,11 +134,11 @@ std::optional<service_list> read_list(std::string_view body, std::string_view na
         continue;
       auto address = fields.ip + ':' + std::to_string(fields.port);
       auto made = make_instance(std::move(fields), checks, {.weight = false, .legal = false});
-      if (std::holds_alternative<rejected>(made)) {
+      if (!made) {
         list.rejected.push_back(address + ": " + *refusal_of(fields_of(host), checks));
         continue;
       }
-      list.natives.push_back(std::move(std::get<instance>(made)));
+      list.natives.push_back(*std::move(made));
       simplify_id(list.natives.back(), *list.service);
     }
     return list;

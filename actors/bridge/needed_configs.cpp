@@ -42,8 +42,7 @@ void copy_new_config(const node_context& node, nacos_requests& requests, std::si
                      || ai::prompt_of(key))
                    return done();
                  read.found->user = by;
-                 auto made = configs::make_publish(std::move(*read.found), node.checks);
-                 auto* publish = std::get_if<configs::publish>(&made);
+                 auto publish = configs::make_publish(std::move(*read.found), node.checks);
                  if (!publish)
                    return done();
                  publish->only_if = configs::publish::condition::is_new;

@@ -64,10 +64,10 @@ private:
       auto address = x.ip + ':' + std::to_string(x.port);
       x.id.clear();
       auto made = make_instance(std::move(x), node_->checks, {.weight = false, .legal = false});
-      if (auto* refused = std::get_if<rejected>(&made))
-        left_.push_back(service.full_name() + ' ' + address + ": " + refused->detail);
+      if (!made)
+        left_.push_back(service.full_name() + ' ' + address + ": " + made.error().detail);
       else
-        found.push_back(std::move(std::get<instance>(made)));
+        found.push_back(*std::move(made));
     }
     return found;
   }

@@ -111,15 +111,15 @@ private:
                                        .user = terms_.user,
                                        .ip = terms_.ip},
                                       node_.checks);
-    if (auto* rejected = std::get_if<configs::rejected_publish>(&made)) {
+    if (!made) {
       // Nacos before 2.3 has no such check.
       bool is_optional =
-        rejected->why == configs::rejected_publish::reason::name && !check_config_key(step.key);
+        made.error().why == configs::rejected_publish::reason::name && !check_config_key(step.key);
       return refuse_step(
-        step, rejected->detail
+        step, made.error().detail
                 + (is_optional ? " nacos.core.param.check.enabled=false allows more names" : ""));
     }
-    auto& publish = std::get<configs::publish>(made);
+    auto& publish = *made;
     step.reason = survey_.warning_for(publish, nullptr);
     bool replaces = !replaced_md5.empty();
     if (!replaces)

@@ -95,9 +95,9 @@ void dubbo_copy::copy(const config_group& group, const std::vector<std::string>&
         continue;
       auto read = read_version(versions[i], group.key(data_ids[i]), node_->checks,
                                node_->options.configs.content_bytes_max);
-      if (auto* why = std::get_if<std::string>(&read))
-        problem_of_round_ = with_visible_characters(*why);
-      else if (auto addition = addition_for(std::get<configs::publish>(std::move(read))))
+      if (!read)
+        problem_of_round_ = with_visible_characters(read.error());
+      else if (auto addition = addition_for(*std::move(read)))
         changes.emplace_back(replicated::change_config{*std::move(addition)});
     }
     if (!changes.empty())

@@ -366,13 +366,13 @@ std::optional<proposal> mirror_copy::change_for(group_state& state, const config
   if (ours && version["hash"].string() == version_hash(ours->formal))
     return std::nullopt; // the listing came from a lagging node
   auto read = read_version(version, key, node_->checks, node_->options.configs.content_bytes_max);
-  if (auto* why = std::get_if<std::string>(&read)) {
+  if (!read) {
     state.refused[key.data_id] = {
       std::string(state.theirs.hash_of(key.data_id)),
-      with_visible_characters(shortened(key.data_id, 256) + " is refused here: " + *why)};
+      with_visible_characters(shortened(key.data_id, 256) + " is refused here: " + read.error())};
     return std::nullopt;
   }
-  auto& publish = std::get<configs::publish>(read);
+  auto& publish = *read;
   publish.ip = source;
   return std::move(publish);
 }

@@ -50,10 +50,10 @@ std::string archive_of_resource(const call& c, const ai::resource_name& name) {
   bool is_folder = fs::is_directory(c["FILE"]);
   auto bytes = is_folder ? write_plain_zip(files_of_resource(c["FILE"])) : read_content(c["FILE"]);
   auto read = ai::read_resource_zip(name.kind, bytes, packed_file_bytes_max);
-  if (const auto* wrong = std::get_if<ai::error>(&read))
-    throw failure(with_visible_characters(wrong->text));
+  if (!read)
+    throw failure(with_visible_characters(read.error().text));
   // The node takes the name from the files.
-  if (const auto& own = std::get<ai::uploaded_resource>(read).name; own != name.name)
+  if (const auto& own = read->name; own != name.name)
     throw failure("these files have the name " + in_quotes(own) + ", so nothing was published");
   return bytes;
 }

@@ -57,22 +57,21 @@ ai::author author_of(const rpc_call& call) {
 template <class Describe>
 void answer_query(const rpc_call& call, std::string_view response, std::string_view field,
                   Describe describe) {
-  std::variant<std::string, ai::error> x;
+  std::expected<std::string, ai::error> x;
   try {
     x = describe(call.context(), call.may_defer() ? ai::patience::none : ai::patience::disk);
   } catch (const ai::error& failed) {
-    x = failed;
+    x = std::unexpected(failed);
   } catch (const ai::not_in_memory&) {
     return call.defer(rpc_error::server_error);
   } catch (const missing_content& lacking) {
     return call.reply(failure(response, rpc_error::server_error, lacking.what()));
   }
-  auto* failed = std::get_if<ai::error>(&x);
-  if (failed && failed->status == 404 && may_be_outdated(call.context()))
+  if (!x && x.error().status == 404 && may_be_outdated(call.context()))
     return call.reply(failure(response, rpc_error::server_error, existence_unknown));
-  if (failed)
-    return call.reply(refusal_of(response, *failed));
-  call.reply(response, success_body('"' + std::string(field) + "\":" + std::get<std::string>(x)));
+  if (!x)
+    return call.reply(refusal_of(response, x.error()));
+  call.reply(response, success_body('"' + std::string(field) + "\":" + *x));
 }
 
 /// A ticket that answers with `type`, as the response of these requests needs it.
@@ -165,9 +164,9 @@ void change_mcp_endpoint(const rpc_call& call, const ai_endpoint_request& x) {
   if (registers && version.empty())
     version = ai::latest_mcp_version(call.context(), {x.namespace_id, x.name});
   auto found = ai::services_of_mcp_server(call.context(), {x.namespace_id, x.name}, version);
-  if (auto* missing = std::get_if<ai::error>(&found))
-    call.refuse(refusal_of(mcp_endpoint_response, *missing), missing->text);
-  auto& services = std::get<std::vector<service_ref>>(found);
+  if (!found)
+    call.refuse(refusal_of(mcp_endpoint_response, found.error()), found.error().text);
+  auto& services = *found;
   if (registers) {
     require_address(call, mcp_endpoint_response, address);
     if (services.empty())
@@ -257,9 +256,10 @@ void query_prompt(const rpc_call& call, const prompt_request& x) {
   answer_query(call, prompt_response, "promptInfo", [&x](node_context& node, ai::patience waits) {
     auto found = ai::version_for_clients(node, {ai::resource_kind::prompt, x.namespace_id, x.name},
                                          x.version, x.label, waits);
-    using answer = std::variant<std::string, ai::error>;
+    using answer = std::expected<std::string, ai::error>;
     if (found.md5() == x.md5)
-      return answer(ai::error{304, result_code::success, "prompt data is up to date"});
+      return answer(std::unexpect,
+                    ai::error{304, result_code::success, "prompt data is up to date"});
     json_writer out;
     ai::write_prompt(out.begin_object(), x.name, found.content(node, waits)->root(), found.md5(),
                      false);

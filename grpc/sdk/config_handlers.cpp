@@ -164,9 +164,9 @@ void publish_config(const rpc_call& call, config_publish_request& request) {
   if (!request.type.empty())
     x.details["type"] = std::move(request.type);
   auto made = make_publish(std::move(x), call.context().checks);
-  if (auto* rejected = std::get_if<configs::rejected_publish>(&made))
-    refuse(call, *rejected);
-  propose change{replicated::change_config{std::get<configs::publish>(std::move(made))},
+  if (!made)
+    refuse(call, made.error());
+  propose change{replicated::change_config{*std::move(made)},
                  asked_by(call.user, call.client->info.client_ip),
                  call.later(change_reply<config_publish_response>)};
   send_checked(call.env.api, {std::move(change), call.client->info.remote_ip, request.is_forced});

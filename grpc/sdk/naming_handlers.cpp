@@ -55,12 +55,12 @@ void require_service(const rpc_call& call, const named_request& request) {
 instance make_or_refuse_instance(const rpc_call& call, std::string_view response_type,
                                  instance_fields x, bool legal) {
   auto made = make_instance(std::move(x), call.context().checks, {.weight = false, .legal = legal});
-  if (auto* error = std::get_if<rejected>(&made)) {
-    if (error->why == rejected::reason::illegal)
-      call.refuse(400, exception_text(error->detail));
-    refuse_parameter(call, response_type, error->detail);
+  if (!made) {
+    if (made.error().why == rejected::reason::illegal)
+      call.refuse(400, exception_text(made.error().detail));
+    refuse_parameter(call, response_type, made.error().detail);
   }
-  return std::get<instance>(std::move(made));
+  return *std::move(made);
 }
 
 void choose_id(const rpc_call& call, instance& x) {

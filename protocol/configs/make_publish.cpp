@@ -57,9 +57,9 @@ std::optional<rejected_publish> check(publish_fields& x, const param_check& chec
 
 } // namespace
 
-std::variant<publish, rejected_publish> make_publish(publish_fields x, const param_check& checks) {
+std::expected<publish, rejected_publish> make_publish(publish_fields x, const param_check& checks) {
   if (auto rejected = check(x, checks))
-    return std::move(*rejected);
+    return std::unexpected(std::move(*rejected));
   publish made;
   made.key = std::move(x.key);
   if (x.labelled) {

@@ -1,10 +1,10 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <variant>
 
 #include "protocol/configs/config_change.hpp"
 #include "protocol/configs/label_rule.hpp"
@@ -54,7 +54,7 @@ struct rejected_publish {
 
 /// Checks `x` and makes a change of it. If `x` has several errors, the first in the order of
 /// `publish_fields` is reported.
-std::variant<publish, rejected_publish> make_publish(publish_fields x, const param_check& checks);
+std::expected<publish, rejected_publish> make_publish(publish_fields x, const param_check& checks);
 
 /// A removal whose texts besides the key have a bounded size.
 /// @param gray empty for the whole configuration

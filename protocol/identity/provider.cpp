@@ -19,16 +19,17 @@ std::string discovery_url(std::string_view issuer) {
   return std::string(bare_issuer(issuer)) + "/.well-known/openid-configuration";
 }
 
-std::variant<provider_endpoints, std::string>
+std::expected<provider_endpoints, std::string>
 read_discovery(std::string_view json, std::string_view issuer, bool allows_http) {
   json_document document(json);
   auto root = document.root();
   auto text = [&](std::string_view name) { return std::string(root[name].string().value_or("")); };
   if (!same_issuer(text("issuer"), issuer))
-    return "the discovery document names the issuer '" + shortened(text("issuer"), 200) + "'";
+    return std::unexpected("the discovery document names the issuer '"
+                           + shortened(text("issuer"), 200) + "'");
   provider_endpoints x{text("jwks_uri"), text("authorization_endpoint"), text("token_endpoint")};
   if (x.keys_url.empty())
-    return "the discovery document has no jwks_uri";
+    return std::unexpected("the discovery document has no jwks_uri");
   auto is_safe = [&](const std::string& endpoint) {
     auto url = parse_web_url(endpoint);
     if (!url || url->uses_tls)
@@ -39,8 +40,9 @@ read_discovery(std::string_view json, std::string_view issuer, bool allows_http)
     x.userinfo_url = text("userinfo_endpoint");
   for (auto* endpoint : {&x.keys_url, &x.login_url, &x.token_url}) {
     if (!endpoint->empty() && !is_safe(*endpoint))
-      return "the discovery document has an endpoint that is invalid or has no TLS: "
-             + shortened(*endpoint, 200);
+      return std::unexpected(
+        "the discovery document has an endpoint that is invalid or has no TLS: "
+        + shortened(*endpoint, 200));
   }
   auto methods = root["token_endpoint_auth_methods_supported"].elements();
   auto supports = [&](std::string_view name) {

@@ -1,8 +1,8 @@
 #pragma once
 
+#include <expected>
 #include <string>
 #include <string_view>
-#include <variant>
 #include <vector>
 
 #include "protocol/access/public_key.hpp"
@@ -39,7 +39,7 @@ std::string discovery_url(std::string_view issuer);
 
 /// @param allows_http whether an issuer without TLS may have such endpoints on other machines
 /// @returns the endpoints, or why the document can't be used
-std::variant<provider_endpoints, std::string>
+std::expected<provider_endpoints, std::string>
 read_discovery(std::string_view json, std::string_view issuer, bool allows_http);
 
 } // namespace nacre

@@ -28,12 +28,12 @@ complaint check_parameters(const instance_fields& x, const param_check& checks) 
 
 } // namespace
 
-std::variant<instance, rejected> make_instance(instance_fields&& x, const param_check& checks,
-                                               const instance_rules& rules) {
+std::expected<instance, rejected> make_instance(instance_fields&& x, const param_check& checks,
+                                                const instance_rules& rules) {
   if (auto complaint = check_parameters(x, checks))
-    return rejected{rejected::reason::parameter, std::move(*complaint)};
+    return std::unexpected(rejected{rejected::reason::parameter, std::move(*complaint)});
   if (auto complaint = rules.weight ? check_weight(x.weight) : std::nullopt)
-    return rejected{rejected::reason::weight, std::move(*complaint)};
+    return std::unexpected(rejected{rejected::reason::weight, std::move(*complaint)});
   instance made;
   made.ip = x.ip;
   made.port = static_cast<std::uint16_t>(x.port);
@@ -49,7 +49,7 @@ std::variant<instance, rejected> make_instance(instance_fields&& x, const param_
     made.id = new id_text(std::move(x.id));
   }
   if (auto complaint = rules.legal ? check_instance(made) : std::nullopt)
-    return rejected{rejected::reason::illegal, std::move(*complaint)};
+    return std::unexpected(rejected{rejected::reason::illegal, std::move(*complaint)});
   return made;
 }
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <string>
-#include <variant>
 
 #include "protocol/model/naming_rules.hpp"
 
@@ -48,7 +48,7 @@ struct rejected {
 
 /// Checks `x` and makes an instance of it, with an id only if the client chose one. If `x` has
 /// several errors, the first in the order of `rejected::reason` is reported.
-std::variant<instance, rejected> make_instance(instance_fields&& x, const param_check& checks,
-                                               const instance_rules& rules = {});
+std::expected<instance, rejected> make_instance(instance_fields&& x, const param_check& checks,
+                                                const instance_rules& rules = {});
 
 } // namespace nacre

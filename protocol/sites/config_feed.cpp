@@ -139,16 +139,18 @@ void write_version(json_writer& out, std::string_view data_id, const config_vers
   out.end_object();
 }
 
-std::variant<configs::publish, std::string> read_version(const json_value& x, const config_key& key,
-                                                         const param_check& checks,
-                                                         std::size_t content_bytes_max) {
+std::expected<configs::publish, std::string> read_version(const json_value& x,
+                                                          const config_key& key,
+                                                          const param_check& checks,
+                                                          std::size_t content_bytes_max) {
   constexpr std::size_t details_bytes_max = std::size_t{256} * 1024;
   auto text = [&](std::string_view name) { return std::string(x[name].string().value_or("")); };
   auto content = from_base64(x["contentBase64"].string().value_or("?"));
   if (!content)
-    return "its content is not Base64";
+    return std::unexpected("its content is not Base64");
   if (content->size() > content_bytes_max)
-    return "its content has more than " + std::to_string(content_bytes_max) + " bytes (maxContent)";
+    return std::unexpected("its content has more than " + std::to_string(content_bytes_max)
+                           + " bytes (maxContent)");
   configs::publish_fields fields{.key = key,
                                  .content = *std::move(content),
                                  .encrypted_key = text("encryptedDataKey"),
@@ -161,11 +163,11 @@ std::variant<configs::publish, std::string> read_version(const json_value& x, co
       details_bytes += name.size() + one.size();
     }
   if (details_bytes > details_bytes_max)
-    return "its details are too long";
+    return std::unexpected("its details are too long");
   auto made = configs::make_publish(std::move(fields), checks);
-  if (auto* rejected = std::get_if<configs::rejected_publish>(&made))
-    return std::move(rejected->detail);
-  return std::get<configs::publish>(std::move(made));
+  if (!made)
+    return std::unexpected(std::move(made.error().detail));
+  return *std::move(made);
 }
 
 } // namespace nacre

@@ -1,10 +1,10 @@
 #pragma once
 
+#include <expected>
 #include <map>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <variant>
 #include <vector>
 
 #include "protocol/configs/config_change.hpp"
@@ -93,8 +93,9 @@ void write_version(json_writer& out, std::string_view data_id, const config_vers
 
 /// Reads an element of `versions` that has a content, and checks it like the request of a client.
 /// @returns the change, or why it is invalid
-std::variant<configs::publish, std::string> read_version(const json_value& x, const config_key& key,
-                                                         const param_check& checks,
-                                                         std::size_t content_bytes_max);
+std::expected<configs::publish, std::string> read_version(const json_value& x,
+                                                          const config_key& key,
+                                                          const param_check& checks,
+                                                          std::size_t content_bytes_max);
 
 } // namespace nacre

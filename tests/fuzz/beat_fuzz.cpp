@@ -46,10 +46,10 @@ void check_beat(std::string_view text) {
                              .weight = beat->weight,
                              .metadata = beat->metadata},
                             {});
-  if (auto* error = std::get_if<rejected>(&made))
-    return fuzz::require_utf8(error->detail);
+  if (!made)
+    return fuzz::require_utf8(made.error().detail);
   json_writer out;
-  write_host(out, {default_namespace, default_group, "s"}, std::get<instance>(made), true);
+  write_host(out, {default_namespace, default_group, "s"}, *made, true);
   fuzz::require_json(out.view());
 }
 

@@ -47,8 +47,8 @@ ai::author ai_author(const http_call& c) {
 bool is_partial_search(const http_call& c) { return c.optional("search") == "blur"; }
 
 reply ai_page_reply(const http_call& c, std::string_view name_key,
-                    std::variant<ai::page, ai::error> (*list)(node_context&,
-                                                              const ai::page_query&)) {
+                    std::expected<ai::page, ai::error> (*list)(node_context&,
+                                                               const ai::page_query&)) {
   return ai_page_reply(c, [&](std::size_t offset, std::size_t limit) {
     return list(c.context(), {ai_namespace(c), std::string(c.optional(name_key)),
                               is_partial_search(c), offset, limit});
@@ -57,16 +57,16 @@ reply ai_page_reply(const http_call& c, std::string_view name_key,
 
 reply ai_page_reply(
   const http_call& c,
-  const std::function<std::variant<ai::page, ai::error>(std::size_t, std::size_t)>& read) {
+  const std::function<std::expected<ai::page, ai::error>(std::size_t, std::size_t)>& read) {
   auto number = c.form_int_or("pageNo", 1);
   auto size = c.form_int_or("pageSize", 100);
   if (number < 1 || size < 1)
     c.refuse(result_code::parameter_validate_error, "pageNo and pageSize must be positive");
   auto limit = static_cast<std::size_t>(std::min(size, ai_page_size_max));
   auto found = read(static_cast<std::size_t>(number - 1) * limit, limit);
-  if (auto* failed = std::get_if<ai::error>(&found))
-    return error_of(*failed);
-  auto& [items, total] = std::get<ai::page>(found);
+  if (!found)
+    return error_of(found.error());
+  auto& [items, total] = *found;
   json_writer out;
   out.begin_object()
     .field("totalCount", total)
@@ -80,11 +80,10 @@ reply ai_page_reply(
   return c.value(out);
 }
 
-reply ai_reply(const http_call& c, const std::variant<std::string, ai::error>& x) {
-  auto* failed = std::get_if<ai::error>(&x);
-  if (failed && failed->status == 404)
+reply ai_reply(const http_call& c, const std::expected<std::string, ai::error>& x) {
+  if (!x && x.error().status == 404)
     require_current_data(c);
-  return failed ? error_of(*failed) : c.value(std::get<std::string>(x));
+  return x ? c.value(*x) : error_of(x.error());
 }
 
 ai::release_done later_ai(const http_call& c, ai_answer form) {

@@ -1,7 +1,7 @@
 #pragma once
 
+#include <expected>
 #include <string>
-#include <variant>
 
 #include "actors/ai/release_plan.hpp"
 #include "http/server/api_call.hpp"
@@ -23,15 +23,15 @@ bool is_partial_search(const http_call& c);
 /// Answers with the page that the request asks for.
 /// @param name_key the parameter with the name to search for
 reply ai_page_reply(const http_call& c, std::string_view name_key,
-                    std::variant<ai::page, ai::error> (*list)(node_context&,
-                                                              const ai::page_query&));
+                    std::expected<ai::page, ai::error> (*list)(node_context&,
+                                                               const ai::page_query&));
 
 /// The same for any items. @param read gets the offset and the limit
 reply ai_page_reply(
   const http_call& c,
-  const std::function<std::variant<ai::page, ai::error>(std::size_t, std::size_t)>& read);
+  const std::function<std::expected<ai::page, ai::error>(std::size_t, std::size_t)>& read);
 
-reply ai_reply(const http_call& c, const std::variant<std::string, ai::error>& x);
+reply ai_reply(const http_call& c, const std::expected<std::string, ai::error>& x);
 
 /// The reply to a change: `ok`, or the result of its plan, as a string (`id`) or as raw JSON.
 enum class ai_answer : std::uint8_t { ok, id, json };

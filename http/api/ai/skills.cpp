@@ -170,9 +170,9 @@ ai::uploaded_resource read_upload(const http_call& c) {
     throw ai::error{400, result_code::parameter_missing, "the request contains no file"};
   auto read = ai::read_resource_zip(kind_of_call(c).kind, *file,
                                     c.context().options.configs.content_bytes_max);
-  if (auto* failed = std::get_if<ai::error>(&read))
-    throw *failed;
-  return std::get<ai::uploaded_resource>(std::move(read));
+  if (!read)
+    throw read.error();
+  return *std::move(read);
 }
 
 std::optional<reply> upload_package(http_call& c) {

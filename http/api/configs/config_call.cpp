@@ -288,7 +288,7 @@ configs::remove removal_of_caller(const http_call& c, config_key key, std::strin
   return configs::make_removal(std::move(key), gray, author_of(c), c.source_ip());
 }
 
-std::variant<configs::publish, configs::rejected_publish>
+std::expected<configs::publish, configs::rejected_publish>
 publish_of_caller(const http_call& c, configs::publish_fields x) {
   x.user = author_of(c);
   x.ip = c.source_ip();
@@ -297,19 +297,19 @@ publish_of_caller(const http_call& c, configs::publish_fields x) {
 
 configs::publish required_publish(const http_call& c, configs::publish_fields x) {
   auto made = publish_of_caller(c, std::move(x));
-  if (auto* rejected = std::get_if<configs::rejected_publish>(&made)) {
-    if (rejected->why == configs::rejected_publish::reason::name)
-      refuse_names(rejected->detail);
-    refuse_value(c, rejected->detail);
+  if (!made) {
+    if (made.error().why == configs::rejected_publish::reason::name)
+      refuse_names(made.error().detail);
+    refuse_value(c, made.error().detail);
   }
-  return std::get<configs::publish>(std::move(made));
+  return *std::move(made);
 }
 
 configs::publish required_own_publish(const http_call& c, configs::publish_fields x) {
   auto made = publish_of_caller(c, std::move(x));
-  if (auto* rejected = std::get_if<configs::rejected_publish>(&made))
-    throw refusal{own_error(400, rejected->detail)};
-  return std::get<configs::publish>(std::move(made));
+  if (!made)
+    throw refusal{own_error(400, made.error().detail)};
+  return *std::move(made);
 }
 
 void refuse_unreviewed(const http_call& c, const std::vector<configs::change>& changes) {

@@ -1,10 +1,10 @@
 #pragma once
 
+#include <expected>
 #include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
-#include <variant>
 #include <vector>
 
 #include "actors/configs/read_config.hpp"
@@ -120,7 +120,7 @@ std::string_view expected_md5_of(const http_call& c);
 configs::publish_fields proposed_version(const http_call& c);
 
 /// Checks a version that the caller stores.
-std::variant<configs::publish, configs::rejected_publish>
+std::expected<configs::publish, configs::rejected_publish>
 publish_of_caller(const http_call& c, configs::publish_fields x);
 
 /// Checks a version that the caller stores, and refuses the request if it is invalid.

@@ -469,11 +469,11 @@ std::optional<reply> import_configs(http_call& c) {
     auto path = x.path();
     auto warnings = report.warnings.size();
     auto made = publish_of_caller(c, imported(c, to, std::move(x), archive.are_listed, report));
-    if (auto* rejected = std::get_if<configs::rejected_publish>(&made)) {
-      report.ignored.push_back({std::move(path), std::move(rejected->detail)});
+    if (!made) {
+      report.ignored.push_back({std::move(path), std::move(made.error().detail)});
       report.warnings.resize(warnings);
     } else {
-      all.push_back(std::get<configs::publish>(std::move(made)));
+      all.push_back(*std::move(made));
     }
   }
   if (all.empty()) {

@@ -55,14 +55,14 @@ metadata_map read_metadata(const http_call& c) {
 instance make_or_refuse_instance(const http_call& c, dialect how, instance_fields x,
                                  const instance_rules& rules) {
   auto made = make_instance(std::move(x), c.context().checks, rules);
-  if (auto* error = std::get_if<rejected>(&made)) {
-    if (error->why == rejected::reason::parameter)
-      throw refusal{param_check_error(error->detail)};
-    auto code = error->why == rejected::reason::weight ? result_code::weight_error
-                                                       : result_code::instance_error;
-    throw refusal{error_reply(how, 400, code, error->detail)};
+  if (!made) {
+    if (made.error().why == rejected::reason::parameter)
+      throw refusal{param_check_error(made.error().detail)};
+    auto code = made.error().why == rejected::reason::weight ? result_code::weight_error
+                                                             : result_code::instance_error;
+    throw refusal{error_reply(how, 400, code, made.error().detail)};
   }
-  return std::get<instance>(std::move(made));
+  return *std::move(made);
 }
 
 instance_form read_instance_form(const http_call& c, const instance_rules& rules) {

@@ -16,7 +16,7 @@ TEST_CASE("names from Chinese Windows are GBK, also those that look like UTF-8")
                                {"参考.md", ""}});
   auto read = ai::read_resource_zip(ai::resource_kind::skill, archive, 1'000);
   std::string paths;
-  for (auto& x : std::get<ai::uploaded_resource>(read).files)
+  for (auto& x : read.value().files)
     paths += x.path + ' ';
   CHECK(paths == "SKILL.md 图片/a.png 图片/说明.png 参考.md ");
 }

@@ -38,7 +38,7 @@ struct config_client : rpc_node {
   void publish(configs::publish_fields x) {
     if (x.content.empty())
       x.content = "x";
-    change(std::get<configs::publish>(make_publish(std::move(x), {})));
+    change(make_publish(std::move(x), {}).value());
   }
   void create(const std::string& data_id) { publish({{"public", "G", data_id}}); }
   void remove(const std::string& data_id) {

@@ -48,7 +48,7 @@ TEST_CASE("addresses go before tags, tags before labels, and labels by their pri
   auto publish = [&](configs::publish_fields x) {
     x.key = key;
     x.content = "x";
-    configs::apply(state, std::get<configs::publish>(make_publish(x, {})), 1);
+    configs::apply(state, make_publish(x, {}).value(), 1);
   };
   const metadata_map labels{{"app_zone", "a"}};
   auto seen = [&](config_reader who) -> std::string {

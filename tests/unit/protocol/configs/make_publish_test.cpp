@@ -19,18 +19,16 @@ const config_key key{"public", "G", "app.yaml"};
 
 configs::publish accepted(publish_fields x, const param_check& checks = {}) {
   auto made = make_publish(std::move(x), checks);
-  auto* rejected = std::get_if<configs::rejected_publish>(&made);
-  REQUIRE_MESSAGE(!rejected, rejected->detail);
-  return std::get<configs::publish>(std::move(made));
+  REQUIRE_MESSAGE(made.has_value(), made.error().detail);
+  return *std::move(made);
 }
 
 void check_rejected(publish_fields x, reason why, std::string_view detail,
                     const param_check& checks = {}) {
   auto made = make_publish(std::move(x), checks);
-  auto* rejected = std::get_if<configs::rejected_publish>(&made);
-  REQUIRE(rejected);
-  CHECK(rejected->why == why);
-  CHECK(rejected->detail == detail);
+  REQUIRE(!made.has_value());
+  CHECK(made.error().why == why);
+  CHECK(made.error().detail == detail);
 }
 
 } // namespace

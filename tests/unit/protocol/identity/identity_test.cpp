@@ -351,8 +351,7 @@ TEST_CASE("a discovery document must name the issuer, and keep TLS") {
   auto is_usable = [](const std::string& issuer, const std::string& keys) {
     return read_discovery(R"({"issuer":")" + issuer + R"(","jwks_uri":")" + keys + R"("})",
                           "https://a", false)
-             .index()
-           == 0;
+      .has_value();
   };
   CHECK(is_usable("https://a/", "https://b/keys"));
   CHECK(!is_usable("https://b", "https://b/keys"));
@@ -361,8 +360,8 @@ TEST_CASE("a discovery document must name the issuer, and keep TLS") {
   for (bool allows_http : {false, true})
     CHECK(read_discovery(R"({"issuer":"http://localhost","jwks_uri":"http://b/keys"})",
                          "http://localhost", allows_http)
-            .index()
-          == (allows_http ? 0 : 1));
+            .has_value()
+          == allows_http);
 }
 
 TEST_CASE("the provider's login page gets neither the secret nor the verifier of a login") {

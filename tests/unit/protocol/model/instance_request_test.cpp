@@ -17,18 +17,16 @@ using reason = rejected::reason;
 instance accepted(instance_fields x, const param_check& checks = {},
                   const instance_rules& rules = {}) {
   auto made = make_instance(std::move(x), checks, rules);
-  auto* error = std::get_if<rejected>(&made);
-  REQUIRE_MESSAGE(!error, error->detail);
-  return std::get<instance>(std::move(made));
+  REQUIRE_MESSAGE(made.has_value(), made.error().detail);
+  return *std::move(made);
 }
 
 void check_rejected(instance_fields x, reason why, std::string_view detail,
                     const param_check& checks = {}) {
   auto made = make_instance(std::move(x), checks);
-  auto* error = std::get_if<rejected>(&made);
-  REQUIRE(error);
-  CHECK(error->why == why);
-  CHECK(error->detail == detail);
+  REQUIRE(!made.has_value());
+  CHECK(made.error().why == why);
+  CHECK(made.error().detail == detail);
 }
 
 constexpr std::string_view port_text =
