@@ -40,7 +40,7 @@ std::map<std::string, candidates> all_candidates(const command_table& table) {
 std::vector<option> all_options(const command_table& table) {
   auto result = common_options();
   for (auto& x : table)
-    result.insert(result.end(), x.options.begin(), x.options.end());
+    result.append_range(x.options);
   return result;
 }
 

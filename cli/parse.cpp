@@ -148,7 +148,7 @@ parsed parse(const command& what, const words& line) {
   auto rest = line;
   auto all = what.options;
   if (asks_node(what, line))
-    all.insert(all.end(), common_options().begin(), common_options().end());
+    all.append_range(common_options());
   else
     result.node = take_node_options(rest);
   for (auto& x : all)

@@ -197,7 +197,7 @@ std::string help_text(std::string_view topic) {
   std::string result;
   std::vector<std::string> known;
   for (const auto& row : option_table()) {
-    known.insert(known.end(), row.keys.begin(), row.keys.end());
+    known.append_range(row.keys);
     if (!row.flag.empty())
       known.push_back(row.flag.substr(2));
     if (is_about(row, topic))

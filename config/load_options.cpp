@@ -357,7 +357,7 @@ private:
   static std::string similar_key(std::string_view key) {
     std::vector<std::string> known;
     for (const auto& row : option_table())
-      known.insert(known.end(), row.keys.begin(), row.keys.end());
+      known.append_range(row.keys);
     return suggestion(key, known);
   }
 

@@ -83,7 +83,7 @@ bool add_imported_tags(import_set& set, const config_key& key,
     return false;
   auto& details = config->second.details;
   auto all = split(details["config_tags"], ',');
-  all.insert(all.end(), tags.begin(), tags.end());
+  all.append_range(tags);
   std::string text;
   std::set<std::string_view> seen;
   for (auto tag : all)

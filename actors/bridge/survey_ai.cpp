@@ -315,7 +315,7 @@ private:
     out.begin_object().field("resources", resources_).field("versions", versions_);
     if (is_preview_)
       write_obstacles(out, obstacles());
-    withheld_.insert(withheld_.end(), stale_.begin(), stale_.end());
+    withheld_.append_range(stale_);
     write_texts(out, "changes", changes_);
     write_texts(out, "blocked", blocked_);
     write_texts(out, "withheld", withheld_);

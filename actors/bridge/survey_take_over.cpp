@@ -82,7 +82,7 @@ private:
     if (!changes.kept.empty())
       left_.push_back(name + ": " + changes.kept + ", because nacre has its own");
     if (view && view->listed && (view->instances > 0 || view->metadata)) {
-      wanted_.insert(wanted_.end(), changes.commands.begin(), changes.commands.end());
+      wanted_.append_range(changes.commands);
     } else if (!changes.commands.empty() && !persistent.empty()) {
       theirs.ephemeral = false;
       wanted_.emplace_back(replicated::create_service{replicated::name_of(*service), theirs});

@@ -39,7 +39,7 @@ void continue_series(const std::shared_ptr<change_series>& all) {
   if (count == 0)
     return all->at_end(all->results);
   auto tickets = joined_tickets(count, [all](const std::vector<outcome>& results) {
-    all->results.insert(all->results.end(), results.begin(), results.end());
+    all->results.append_range(results);
     if (all->stops_at_conflict && std::ranges::any_of(results, &outcome::is_conflict))
       return all->at_end(all->results);
     // Without a leader, the others would only wait for the same error.

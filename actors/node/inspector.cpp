@@ -305,7 +305,7 @@ void inspector_state::write_rows(json_writer& out, std::vector<actor_row> rows,
 void inspector_state::on(const outline_actors& msg) {
   walk_briefly([this, msg](const walk_ptr& walk) {
     auto rows = walk->troubled;
-    rows.insert(rows.end(), walk->rows.begin(), walk->rows.end());
+    rows.append_range(walk->rows);
     for (auto& group : walk->groups)
       for (auto& x : msg.active)
         if (x.kind == group.kind)
@@ -329,7 +329,7 @@ std::string inspector_state::outline(const tree_walk& walk, std::vector<actor_ro
     (std::ranges::any_of(walk.groups, is_its_group) ? members : rows).push_back(std::move(x));
   }
   keep_most_interesting(members, context->clock.steady());
-  rows.insert(rows.end(), members.begin(), members.end());
+  rows.append_range(members);
   std::size_t count = 0;
   for (auto& [kind, of_kind] : walk.by_kind)
     count += of_kind;

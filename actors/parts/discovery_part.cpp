@@ -32,7 +32,7 @@ std::vector<xds_client_ptr> discovery_part::subscribers_of(const service_ref& se
   if (auto of_all = xds.streams.followers(nullptr); !of_all.empty())
     if (auto name = host_name_of(service->view()); name)
       if (auto match = names.find(*name); match.service == service && !match.is_disputed())
-        found.insert(found.end(), of_all.begin(), of_all.end());
+        found.append_range(of_all);
   return found;
 }
 

@@ -108,7 +108,7 @@ std::string held_page(const node_context& node, std::string_view site, std::stri
   auto next = rows.begin();
   for (; next != rows.end() && out.size() < node.options.sites.page_bytes; ++next) {
     auto all = next->second->instances;
-    all.insert(all.end(), next->second->waiting.begin(), next->second->waiting.end());
+    all.append_range(next->second->waiting);
     write_feed_list(out, next->first->view(), all);
   }
   json_writer end;

@@ -90,7 +90,7 @@ std::string continued_search(node_client& node, const fields& search, std::size_
 /// The response of all nodes, after each has reached the limit or the start of its log.
 std::string search_all_logs(node_client& node, const fields& filters, std::size_t limit) {
   fields parameters{{"node", "all"}, {"limit", std::to_string(limit)}};
-  parameters.insert(parameters.end(), filters.begin(), filters.end());
+  parameters.append_range(filters);
   auto json = node.get(audit_path, parameters);
   json_answer response(json);
   auto nodes = response.root()["nodes"];

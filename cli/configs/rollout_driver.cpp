@@ -193,7 +193,7 @@ private:
 
 std::string rollout_driver::send(const std::string& method, const std::string& path,
                                  fields parameters) {
-  parameters.insert(parameters.end(), plan_.key.begin(), plan_.key.end());
+  parameters.append_range(plan_.key);
   if (method == "GET") // a node that is cut off must not confirm anything
     parameters.emplace_back("consistency", "linearizable");
   return host_.send(method, path, parameters);

@@ -78,7 +78,7 @@ std::vector<api_call> console_calls() {
     return std::ranges::none_of(kept, [&](auto prefix) { return x.path.starts_with(prefix); });
   });
   auto pages = console_start_pages();
-  calls.insert(calls.end(), pages.begin(), pages.end());
+  calls.append_range(pages);
   return calls;
 }
 

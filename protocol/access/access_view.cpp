@@ -114,8 +114,8 @@ access_view::outsider(std::string_view identity,
          .account = who.account,
          .names = names_of(who)};
   auto add_entry = [&](const user& entry) {
-    x.roles.insert(x.roles.end(), entry.roles.begin(), entry.roles.end());
-    x.grants.insert(x.grants.end(), entry.grants.begin(), entry.grants.end());
+    x.roles.append_range(entry.roles);
+    x.grants.append_range(entry.grants);
   };
   for (auto& name : x.names) {
     auto* entry = find_entry(name);

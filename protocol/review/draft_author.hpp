@@ -27,7 +27,7 @@ bool is_second_person(const Draft& x, const access_view::user& who) {
   auto login = read_identity(who.outside_identity);
   auto names = who.names;
   names.insert(names.end(), {who.name, login.name, label_of(login)});
-  names.insert(names.end(), login.other_names.begin(), login.other_names.end());
+  names.append_range(login.other_names);
   auto author = folded_case(x.author);
   return !is_author(x, who) && std::ranges::none_of(names, [&](auto& name) {
     auto own = folded_case(name);

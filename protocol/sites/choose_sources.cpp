@@ -119,7 +119,7 @@ void choose_sources(source_choice& x, std::vector<own_instance> own) {
   auto take = [&](const ranked_source& one) {
     one.source->listed = one.source->counted;
     taken += one.source->counted;
-    x.added.insert(x.added.end(), one.instances.begin(), one.instances.end());
+    x.added.append_range(one.instances);
   };
   auto needed = x.min.needed_of(x.preferred_usable);
   std::erase_if(ranked, [](auto& one) { return one.instances.empty(); });

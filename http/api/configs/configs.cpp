@@ -462,7 +462,7 @@ std::vector<api_call> config_calls() {
      cost::batch, remove_ids, all},
   };
   auto grays = gray_version_calls();
-  calls.insert(calls.end(), grays.begin(), grays.end());
+  calls.append_range(grays);
   return calls;
 }
 

@@ -387,7 +387,7 @@ std::vector<api_call> instance_calls() {
      cost::small, remove},
   };
   for (const auto& more : {metadata_batch_calls(), instance_queries()})
-    calls.insert(calls.end(), more.begin(), more.end());
+    calls.append_range(more);
   return calls;
 }
 

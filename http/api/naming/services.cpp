@@ -352,7 +352,7 @@ std::vector<api_call> service_calls() {
      cost::small, change_cluster},
   };
   auto queries = service_queries();
-  calls.insert(calls.end(), queries.begin(), queries.end());
+  calls.append_range(queries);
   return calls;
 }
 
