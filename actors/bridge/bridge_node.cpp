@@ -19,7 +19,7 @@ std::vector<std::string> namespaces_in_use(const node_context& node) {
           ids.insert(id);
         return !ids.contains(id);
       });
-  return {ids.begin(), ids.end()};
+  return {std::from_range, ids};
 }
 
 } // namespace nacre

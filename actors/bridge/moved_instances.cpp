@@ -183,7 +183,7 @@ void moved_instances::read(const service_ref& service, arrivals& all) {
     });
   };
   read_instances(requests_.pages_of(from_nacos_.working_server()), service,
-                 {clusters.begin(), clusters.end()}, take);
+                 {std::from_range, clusters}, take);
 }
 
 bool moved_instances::judge(const service_ref& service, const arrival& x,

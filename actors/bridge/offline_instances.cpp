@@ -37,7 +37,7 @@ void offline_instances::check(steady_time now) {
     take(there);
   };
   read_instances(requests_.pages_of(copies_.working_server()), next.key(),
-                 {next.mapped().begin(), next.mapped().end()}, take_all);
+                 {std::from_range, next.mapped()}, take_all);
 }
 
 void offline_instances::take(const catalog_service& x) {

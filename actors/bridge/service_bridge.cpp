@@ -170,7 +170,7 @@ void service_bridge_state::read_names(link& x, steady_time now) {
   auto ids = x.created.value_or(std::set<std::string>());
   for (auto& id : namespaces_in_use(*context))
     ids.insert(id);
-  read_service_names(server, {ids.begin(), ids.end()},
+  read_service_names(server, {std::from_range, ids},
                      [this, &x, now](auto& found) { take_inventory(x, found, now); });
 }
 

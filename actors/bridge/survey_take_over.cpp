@@ -45,7 +45,7 @@ private:
           return read_next(); // Nacos removes empty services at any time
         if (!there.problem.empty())
           return store(service->full_name() + ": " + there.problem);
-        read_instances(server_, service, {clusters.begin(), clusters.end()},
+        read_instances(server_, service, {std::from_range, clusters},
                        [this, service, there](const nacos_instances& found) {
                          if (!found.problem.empty())
                            return store(service->full_name() + ": " + found.problem);

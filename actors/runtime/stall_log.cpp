@@ -21,7 +21,7 @@ void stall_log::note(std::string what, milliseconds lasted, wall_time at) {
 
 std::vector<stall_log::stall> stall_log::recent() const {
   std::lock_guard guard(lock_);
-  return {recent_.begin(), recent_.end()};
+  return {std::from_range, recent_};
 }
 
 std::uint64_t stall_log::count() const {

@@ -39,7 +39,7 @@ std::string merged_subscribers(subscriber_survey::result nodes, const render_sub
       incomplete.insert(x.node);
   }
   make_set(rows);
-  return render(rows, {incomplete.begin(), incomplete.end()});
+  return render(rows, {std::from_range, incomplete});
 }
 
 } // namespace

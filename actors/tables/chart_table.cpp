@@ -18,7 +18,7 @@ void chart_table::add(const chart_values& values, wall_time ends_at,
 
 chart_table::content chart_table::now() const {
   std::lock_guard guard(lock_);
-  return {ends_at_, {steps_.begin(), steps_.end()}, requests_};
+  return {ends_at_, {std::from_range, steps_}, requests_};
 }
 
 } // namespace nacre

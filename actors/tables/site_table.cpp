@@ -105,7 +105,7 @@ std::vector<service_ref> site_table::left_out_services_of(std::string_view site)
   auto lists = sites_.find(site);
   if (lists == sites_.end())
     return {};
-  return {lists->second.left_out.begin(), lists->second.left_out.end()};
+  return {std::from_range, lists->second.left_out};
 }
 
 foreign_totals site_table::totals() const {

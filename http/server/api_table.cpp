@@ -65,7 +65,7 @@ std::vector<std::string_view> counted_paths() {
   std::set<std::string_view> paths;
   for (auto& x : all_calls())
     paths.insert(x.counted_path());
-  return {paths.begin(), paths.end()};
+  return {std::from_range, paths};
 }
 
 } // namespace nacre

@@ -63,7 +63,7 @@ bool is_written_by_providers(std::string_view group) {
 }
 
 moves_section mirror_state::moves() const {
-  moves_section x{{}, {}, {exceptions.begin(), exceptions.end()}};
+  moves_section x{{}, {}, {std::from_range, exceptions}};
   for (auto& [group, one] : mirrors)
     x.mirrors[group] = {one.stage, one.set_at};
   for (auto& [group, past] : pasts)

@@ -127,7 +127,7 @@ largest_groups(const std::vector<connection_ptr>& all, steady_time now) {
     if (group.ips.size() < ips_max)
       group.ips.insert(x->info.client_ip);
   }
-  std::vector<std::pair<group_name, client_group>> sorted(groups.begin(), groups.end());
+  std::vector<std::pair<group_name, client_group>> sorted(std::from_range, groups);
   std::ranges::stable_sort(sorted,
                            [](auto& a, auto& b) { return a.second.clients > b.second.clients; });
   return sorted;
@@ -200,7 +200,7 @@ answer_joiner join_connection_groups(const http_call&) {
           same.ips.insert(ip.text());
       }
     }
-    std::vector<std::pair<std::pair<std::string, std::string>, sum>> sorted(all.begin(), all.end());
+    std::vector<std::pair<std::pair<std::string, std::string>, sum>> sorted(std::from_range, all);
     std::ranges::stable_sort(sorted, std::greater(),
                              [](auto& x) { return x.second.counts.at("clients"); });
     out.field("clients", clients).field("unlisted", unlisted).key("groups").begin_array();

@@ -57,7 +57,7 @@ std::vector<std::string> exempt_names(const http_call& c, const std::string& key
     if (names.size() > exempt_names_max)
       refuse_review(400, key + " can have at most " + std::to_string(exempt_names_max) + " names");
   }
-  return {names.begin(), names.end()};
+  return {std::from_range, names};
 }
 
 /// Why an exempt name stands for nobody. Empty if it stands for a user, or may do so later.

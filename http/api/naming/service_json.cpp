@@ -15,7 +15,7 @@ std::vector<std::string> cluster_names(const service_view& view) {
     for (auto& one : x->instances)
       names.insert(one.cluster_name);
   });
-  return {names.begin(), names.end()};
+  return {std::from_range, names};
 }
 
 std::map<std::string, std::vector<instance>> instances_by_cluster(const service_view& view) {
