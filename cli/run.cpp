@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iostream>
+#include <utility>
 
 #include "cli/call.hpp"
 #include "cli/help.hpp"
@@ -34,7 +35,7 @@ exit_status run(const command_table& table, const command& what, const words& li
 std::optional<int> run(int argc, const char* const* argv, void (*add_more)(command_table&)) {
   auto end = [](const std::exception& error, exit_status status) {
     std::cerr << "nacre: " << error.what() << std::endl;
-    return static_cast<int>(status);
+    return std::to_underlying(status);
   };
   try {
     words typed(argv + std::min(argc, 1), argv + argc);

@@ -4,6 +4,7 @@
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
+#include <utility>
 
 #include <fcntl.h>
 #include <sqlite3.h>
@@ -363,8 +364,7 @@ void sqlite_disk::write(const raft::disk_round& round) {
 }
 
 void sqlite_disk::write_level(wire_level level) {
-  transaction(
-    [&](progress&) { put_meta("level", to_row(level_row{static_cast<std::uint32_t>(level)})); });
+  transaction([&](progress&) { put_meta("level", to_row(level_row{std::to_underlying(level)})); });
 }
 
 std::size_t sqlite_disk::state_parts(const raft::state_image& state) const {

@@ -199,7 +199,7 @@ const link_refusal* accepted_link::on_hello(const wire::Payload& message) {
   set_header(reply, link_header::nonce, said_.acceptor_nonce);
   set_header(reply, link_header::proof, link_proof(link_role::acceptor, identity, *secret_, said_));
   set_header(reply, link_header::name, desk_->self);
-  set_header(reply, link_header::level, std::to_string(static_cast<std::uint32_t>(node_level)));
+  set_header(reply, link_header::level, std::to_string(std::to_underlying(node_level)));
   set_header(reply, link_header::release, own_build().text());
   phase_ = phase::proving;
   frames_.send_message(*this, serialized(reply));

@@ -168,7 +168,7 @@ void dialed_link::say_hello() {
   set_header(hello, link_header::from, said_.dialer);
   set_header(hello, link_header::to, said_.acceptor);
   set_header(hello, link_header::nonce, said_.dialer_nonce);
-  set_header(hello, link_header::level, std::to_string(static_cast<std::uint32_t>(node_level)));
+  set_header(hello, link_header::level, std::to_string(std::to_underlying(node_level)));
   set_header(hello, link_header::release, own_build().text());
   set_header(hello, link_header::run, std::to_string(settings_->run_id));
   set_header(hello, link_header::hint, secret_hint(settings_->identity.value, said_.dialer_nonce));

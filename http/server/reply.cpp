@@ -1,6 +1,7 @@
 #include "http/server/reply.hpp"
 
 #include <chrono>
+#include <utility>
 
 #include "http/server/http_date.hpp"
 #include "protocol/text/text.hpp"
@@ -151,7 +152,7 @@ reply shared_result_reply(message_body data_json) {
 
 reply explained_error(unsigned status, result_code code, std::string_view reason) {
   json_writer out;
-  out.begin_object().field("code", static_cast<int>(code));
+  out.begin_object().field("code", std::to_underlying(code));
   auto x = json_reply(out.field("message", reason).field("data", reason).end_object().take());
   x.status = status;
   return x;
@@ -160,7 +161,7 @@ reply explained_error(unsigned status, result_code code, std::string_view reason
 reply result_error(unsigned status, result_code code, std::string_view data) {
   json_writer out;
   out.begin_object()
-    .field("code", static_cast<int>(code))
+    .field("code", std::to_underlying(code))
     .field("message", message_of(code))
     .key("data");
   if (data.empty())
@@ -218,7 +219,7 @@ reply conflict_reply(std::string_view text) {
   json_writer out;
   out.begin_object()
     .field("error", text)
-    .field("code", static_cast<int>(result_code::resource_conflict));
+    .field("code", std::to_underlying(result_code::resource_conflict));
   auto x = json_reply(out.end_object().take());
   x.status = 409;
   return x;
