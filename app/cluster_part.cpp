@@ -52,9 +52,10 @@ void cluster_part::start() {
 }
 
 void cluster_part::hand_over_leadership() {
-  auto done = std::make_shared<std::promise<void>>();
-  auto result = done->get_future();
-  auto answer = std::make_shared<countdown>([done] { done->set_value(); });
+  std::promise<void> done;
+  auto result = done.get_future();
+  auto answer =
+    std::make_shared<countdown>([done = std::move(done)]() mutable { done.set_value(); });
   caf::anon_send(context_->store.raft.get(), prepare_to_leave{std::move(answer)});
   result.wait();
 }

@@ -32,15 +32,13 @@ void grpc_port::start() {
 void grpc_port::take(std::size_t thread, stream_socket socket, connection_place place,
                      bool at_limit) {
   auto& worker = *workers_[thread];
-  // A task for another thread must be copyable.
-  auto its_socket = std::make_shared<stream_socket>(std::move(socket));
-  auto its_place = std::make_shared<connection_place>(std::move(place));
-  net::dispatch(worker.io, [this, &worker, its_socket, its_place, at_limit] {
+  net::dispatch(worker.io, [this, &worker, socket = std::move(socket), place = std::move(place),
+                            at_limit]() mutable {
     if (stopping_)
       return;
     if (at_limit)
       worker.make_room();
-    begin(worker, std::move(*its_socket), std::move(*its_place));
+    begin(worker, std::move(socket), std::move(place));
   });
 }
 

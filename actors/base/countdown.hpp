@@ -11,14 +11,14 @@ namespace nacre {
 /// not. Thread-safe.
 class countdown final : public ticket {
 public:
-  explicit countdown(std::function<void()> f) : at_end_(std::move(f)) {}
+  explicit countdown(std::move_only_function<void()> f) : at_end_(std::move(f)) {}
 
   ~countdown() override { at_end_(); }
 
 private:
   void deliver(outcome) override {}
 
-  std::function<void()> at_end_;
+  std::move_only_function<void()> at_end_;
 };
 
 } // namespace nacre
