@@ -1,7 +1,6 @@
 #include "cli/units.hpp"
 
 #include <array>
-#include <cstdio>
 #include <ctime>
 
 #include <fmt/chrono.h>
@@ -22,11 +21,7 @@ std::string time_text(std::int64_t ms) {
   return ms <= 0 ? "-" : fmt::format("{:%F %T}", fmt::localtime(std::time_t{ms / 1000}));
 }
 
-std::string decimal_text(double x, int places) {
-  std::array<char, 32> text{};
-  std::snprintf(text.data(), text.size(), "%.*f", places, x);
-  return text.data();
-}
+std::string decimal_text(double x, int places) { return fmt::format("{:.{}f}", x, places); }
 
 std::string bytes_text(std::int64_t bytes) {
   constexpr std::array units{"B", "kB", "MB", "GB", "TB"};

@@ -7,6 +7,8 @@
 #include "protocol/text/text.hpp"
 #include "protocol/wire/record_version.hpp"
 
+#include <fmt/core.h>
+
 namespace nacre {
 
 namespace {
@@ -47,12 +49,10 @@ bool is_taken(const http_call& c, std::string_view id) {
 }
 
 std::string new_uuid(const std::function<std::uint32_t()>& random) {
-  char text[40];
   auto word = [&] { return static_cast<unsigned>(random()); };
   auto a = word(), b = word(), d = word(), e = word();
-  std::snprintf(text, sizeof text, "%08x-%04x-4%03x-%04x-%04x%08x", a, b >> 16, b & 0xFFFu,
-                0x8000u | (d & 0x3FFFu), d >> 16, e);
-  return text;
+  return fmt::format("{:08x}-{:04x}-4{:03x}-{:04x}-{:04x}{:08x}", a, b >> 16, b & 0xFFFu,
+                     0x8000u | (d & 0x3FFFu), d >> 16, e);
 }
 
 std::optional<reply> get_namespaces_v1(http_call& c) {

@@ -7,9 +7,6 @@
 
 namespace nacre {
 
-/// A time in UTC, in a format of `strftime`.
-std::string utc_text(std::time_t time, const char* format);
-
 /// Milliseconds since 1970 in the format of Nacos' servlet container.
 std::string iso_time(std::int64_t ms);
 

@@ -12,7 +12,6 @@
 #include "http/api/configs/record_import.hpp"
 #include "http/api/spring_parameters.hpp"
 #include "http/server/audit.hpp"
-#include "http/server/http_date.hpp"
 #include "http/server/multipart.hpp"
 #include "import/config_zip.hpp"
 #include "protocol/access/crypto.hpp"
@@ -23,6 +22,8 @@
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
 #include "protocol/wire/record_version.hpp"
+
+#include <fmt/chrono.h>
 
 namespace nacre {
 
@@ -372,7 +373,7 @@ clone_selection read_clone_selection(const http_call& c) {
 }
 
 std::string attachment_name() {
-  return "nacos_config_export_" + utc_text(std::time(nullptr), "%Y%m%d%H%M%S") + ".zip";
+  return fmt::format("nacos_config_export_{:%Y%m%d%H%M%S}.zip", fmt::gmtime(std::time(nullptr)));
 }
 
 /// People don't expect some of them in an export, such as the versions of skills.
