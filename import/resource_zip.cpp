@@ -4,9 +4,9 @@
 #include <map>
 
 #include "import/config_zip.hpp"
-#include "protocol/ai/text_of.hpp"
 #include "protocol/syntax/skill_header.hpp"
 #include "protocol/text/copy_json.hpp"
+#include "protocol/text/json_reader.hpp"
 #include "protocol/text/letters.hpp"
 #include "protocol/text/text.hpp"
 
@@ -92,7 +92,7 @@ error describe_skill(uploaded_resource& x) {
   x.name = header->name;
   x.description = header->description;
   json_document meta(text_of_file(x, "_meta.json"), json_numbers::exact);
-  x.versions = {header->version, header->metadata_version, text_of(meta.root()["version"])};
+  x.versions = {header->version, header->metadata_version, meta.root()["version"].as_text()};
   return {};
 }
 
@@ -101,10 +101,10 @@ error describe_agent_spec(uploaded_resource& x) {
   auto manifest = document.root();
   if (!manifest.is_object())
     return invalid_upload("manifest.json is not a JSON object: " + document.error());
-  x.name = trim(text_of(manifest["worker"]["suggested_name"]));
+  x.name = trim(manifest["worker"]["suggested_name"].as_text());
   if (x.name.empty())
     return invalid_upload("manifest.json needs worker.suggested_name");
-  x.description = text_of(manifest["description"]);
+  x.description = manifest["description"].as_text();
   if (manifest["tags"].is_array())
     x.biz_tags = json_text(manifest["tags"]);
   return {};

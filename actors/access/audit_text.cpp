@@ -52,9 +52,9 @@ std::string addresses_in(std::string_view instances) {
     if (result.size() > value_bytes_max)
       break;
     result.append(result.empty() ? "" : ",")
-      .append(x["ip"].scalar_text().value_or(""))
+      .append(x["ip"].as_text())
       .append(":")
-      .append(x["port"].scalar_text().value_or(""));
+      .append(x["port"].as_text());
   }
   return result;
 }
@@ -63,9 +63,8 @@ std::string addresses_in(std::string_view instances) {
 std::string release_in(std::string_view json) {
   json_document document(json, json_numbers::exact);
   auto x = document.root();
-  auto version =
-    x["versionDetail"]["version"].scalar_text().value_or(x["version"].scalar_text().value_or(""));
-  return x["name"].scalar_text().value_or("") + ' ' + version;
+  auto version = x["versionDetail"]["version"].scalar_text().value_or(x["version"].as_text());
+  return x["name"].as_text() + ' ' + version;
 }
 
 std::string audited_value(std::string_view name, const std::string& value) {

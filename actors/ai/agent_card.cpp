@@ -32,9 +32,9 @@ constexpr std::string_view derived_fields[] = {"url",
                                                "latestVersion"};
 
 call_interface read_interface(const json_value& x) {
-  auto transport = text_of(x["protocolBinding"]);
-  return {text_of(x["url"]), transport.empty() ? text_of(x["transport"]) : transport,
-          text_of(x["protocolVersion"]), text_of(x["tenant"])};
+  auto transport = x["protocolBinding"].as_text();
+  return {x["url"].as_text(), transport.empty() ? x["transport"].as_text() : transport,
+          x["protocolVersion"].as_text(), x["tenant"].as_text()};
 }
 
 /// @param card_version for an interface without a version of its own
@@ -79,14 +79,14 @@ error check_card(const json_value& card) {
                  "request parameter `agentCard." + std::string(field) + "` is required"};
   };
   for (auto name : {"name", "version"})
-    if (text_of(card[name]).empty())
+    if (card[name].as_text().empty())
       return missing(name);
   auto interfaces = card["supportedInterfaces"].elements();
   if (interfaces.empty())
     for (auto name : {"protocolVersion", "preferredTransport", "url"})
-      if (text_of(card[name]).empty())
+      if (card[name].as_text().empty())
         return missing(name);
-  bool has_version = !text_of(card["protocolVersion"]).empty();
+  bool has_version = !card["protocolVersion"].as_text().empty();
   for (auto& one : interfaces) {
     auto x = read_interface(one);
     if (x.url.empty() || x.transport.empty() || (x.protocol_version.empty() && !has_version))
@@ -102,13 +102,13 @@ std::vector<call_interface> interfaces_in(const json_value& card) {
   for (auto& x : card["supportedInterfaces"].elements())
     all.push_back(read_interface(x));
   if (all.empty()) {
-    all.push_back({text_of(card["url"]), text_of(card["preferredTransport"]), {}, {}});
+    all.push_back({card["url"].as_text(), card["preferredTransport"].as_text(), {}, {}});
     for (auto& one : card["additionalInterfaces"].elements())
       if (auto x = read_interface(one); x.url != all[0].url || x.transport != all[0].transport)
         all.push_back(std::move(x));
   }
   if (all[0].protocol_version.empty())
-    all[0].protocol_version = text_of(card["protocolVersion"]);
+    all[0].protocol_version = card["protocolVersion"].as_text();
   return all;
 }
 

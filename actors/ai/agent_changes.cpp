@@ -29,7 +29,7 @@ public:
 
   error release(const agent_release& x, const json_value& card) {
     using kind = agent_release::kind;
-    auto version = text_of(card["version"]);
+    auto version = card["version"].as_text();
     if (agent_ && x.what == kind::create)
       return {409, result_code::resource_conflict, "agent `" + name_ + "` " + phrases::has_existed};
     if (!agent_ && plan_.find(place_.list()))
@@ -132,7 +132,7 @@ error plan_agent_release(release_plan& plan, const agent_release& x) {
   if (!type.empty() && !equals_ignore_case(type, "URL") && !equals_ignore_case(type, "SERVICE"))
     return {400, result_code::parameter_validate_error,
             "`registrationType` must be URL or SERVICE"};
-  return agent_change(plan, {x.namespace_id, text_of(card["name"])}).release(x, card);
+  return agent_change(plan, {x.namespace_id, card["name"].as_text()}).release(x, card);
 }
 
 } // namespace

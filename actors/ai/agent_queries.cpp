@@ -74,11 +74,11 @@ std::expected<std::string, error> versions_of_agent(node_context& node, const ag
 
 std::expected<page, error> list_agents(node_context& node, const page_query& x) {
   return read_page(node, x, agents_group, card_type, name_of_agent, [&](const json_value& list) {
-    auto latest = text_of(list["latestPublishedVersion"]);
-    auto protocol = text_of(list["protocolVersion"]);
+    auto latest = list["latestPublishedVersion"].as_text();
+    auto protocol = list["protocolVersion"].as_text();
     // Lists of earlier releases of nacre lack both fields.
     if (protocol.empty()) {
-      agent_place place(node, {x.namespace_id, text_of(list["name"])});
+      agent_place place(node, {x.namespace_id, list["name"].as_text()});
       if (auto card = read_object(node, place.card(latest)))
         protocol = interfaces_in(card->root()).front().protocol_version;
     }

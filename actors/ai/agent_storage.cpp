@@ -58,10 +58,10 @@ std::optional<agent_record> agent_in(const stored_object_ptr& stored) {
   if (!stored || !stored->root()["versionDetails"].is_array())
     return std::nullopt;
   auto root = stored->root();
-  agent_record x{text_of(root["latestPublishedVersion"]), text_of(root["registrationType"]), {}};
+  agent_record x{root["latestPublishedVersion"].as_text(), root["registrationType"].as_text(), {}};
   for (auto& one : listed_versions(root))
     x.versions.push_back(
-      {text_of(one["version"]), text_of(one["createdAt"]), text_of(one["updatedAt"])});
+      {one["version"].as_text(), one["createdAt"].as_text(), one["updatedAt"].as_text()});
   return x;
 }
 

@@ -52,7 +52,7 @@ std::string name_in_content(node_context& node, const config_entry& list, patien
   if (how == patience::none) // a search may need many lists
     throw not_in_memory();
   const stored_object stored(required_content(node, list.formal));
-  auto name = text_of(stored.root()["name"]);
+  auto name = stored.root()["name"].as_text();
   if (utf16_length(name) > ai_name_chars_max)
     name.clear();
   node.configs.ai_names.keep(list.formal.md5, std::make_shared<const std::string>(name),
@@ -64,7 +64,7 @@ std::vector<json_value> listed_versions(const json_value& list) {
   std::set<std::string> seen;
   std::vector<json_value> all;
   for (auto& x : list["versionDetails"].elements())
-    if (seen.insert(text_of(x["version"])).second)
+    if (seen.insert(x["version"].as_text()).second)
       all.push_back(x);
   return all;
 }

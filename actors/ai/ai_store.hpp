@@ -13,7 +13,6 @@
 #include "actors/node_context.hpp"
 #include "protocol/ai/error.hpp"
 #include "protocol/ai/field_types.hpp"
-#include "protocol/ai/text_of.hpp"
 #include "protocol/ai/version_order.hpp"
 #include "protocol/text/json_reader.hpp"
 

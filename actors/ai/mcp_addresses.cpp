@@ -18,7 +18,7 @@ service_ref own_services::of_stored(const json_value& stored, const std::string&
   auto service = service_named(server_.space, stored["remoteServerConfig"]["serviceRef"]);
   if (!service || service->group != endpoints_group)
     return nullptr;
-  auto name = text_of(stored["name"]);
+  auto name = stored["name"].as_text();
   auto own = service_name_of(name, version);
   bool is_own = service->name == own || service->name == own + '#' + server_.id
                 || service->name == name + "::" + version;
@@ -28,7 +28,7 @@ service_ref own_services::of_stored(const json_value& stored, const std::string&
 own_services::versions_by_service own_services::named_by(const json_value& stored,
                                                          const std::string& version) const {
   versions_by_service all;
-  auto name = text_of(stored["name"]);
+  auto name = stored["name"].as_text();
   for (auto& service : services_in(server_.space, stored)) {
     std::string_view usual = service->name;
     if (usual.ends_with('#' + server_.id))

@@ -34,7 +34,7 @@ public:
   /// `remoteServerConfig` as clients get it, which always names the protocol of its service.
   std::string remote_json() {
     auto ref = remote_["serviceRef"];
-    if (!ref.is_object() || !text_of(ref["transportProtocol"]).empty())
+    if (!ref.is_object() || !ref["transportProtocol"].as_text().empty())
       return json_text(remote_);
     auto protocol = usual_protocol(backends().empty() ? 0 : backends().front().port);
     return with_members(
@@ -42,16 +42,16 @@ public:
   }
 
   void write_backends(json_writer& out) {
-    write(out, backends(), text_of(remote_["serviceRef"]["transportProtocol"]),
-          text_of(remote_["exportPath"]), {});
+    write(out, backends(), remote_["serviceRef"]["transportProtocol"].as_text(),
+          remote_["exportPath"].as_text(), {});
   }
 
   void write_frontends(json_writer& out) {
     for (auto& x : remote_["frontEndpointConfigList"].elements()) {
-      auto protocol = text_of(x["protocol"]);
-      auto path = text_of(x["path"]);
+      auto protocol = x["protocol"].as_text();
+      auto path = x["path"].as_text();
       if (has_type(x["endpointType"], "DIRECT"))
-        write(out, direct(text_of(x["endpointData"]), protocol), protocol, path, x["headers"]);
+        write(out, direct(x["endpointData"].as_text(), protocol), protocol, path, x["headers"]);
       else if (has_type(x["endpointType"], "BACKEND"))
         write(out, backends(), protocol, path, x["headers"]);
       else
@@ -299,7 +299,7 @@ std::expected<page, error> list_mcp_servers(node_context& node, const page_query
     auto latest = latest_in(list);
     std::string detail;
     for (auto& one : listed_versions(list))
-      if (text_of(one["version"]) == latest)
+      if (one["version"].as_text() == latest)
         detail = with_members(one, {{"is_latest", "true"}});
     return with_members(list, {{"namespaceId", json_string(x.namespace_id)},
                                {"latestPublishedVersion", json_string(latest)},

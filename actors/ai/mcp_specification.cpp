@@ -25,13 +25,13 @@ mcp_specification::mcp_specification(const mcp_release& x)
     typed_tools_(typed_parameter(x.tools, tools_type, "toolSpecification")),
     server_(typed_server_.text, json_numbers::exact),
     endpoint_(x.endpoint, json_numbers::exact) {
-  name = text_of(server()["name"]);
+  name = server()["name"].as_text();
   if (name.empty())
     name = x.server.name;
-  version = text_of(server()["versionDetail"]["version"]);
+  version = server()["versionDetail"]["version"].as_text();
   if (version.empty())
-    version = text_of(server()["version"]);
-  id = text_of(server()["id"]);
+    version = server()["version"].as_text();
+  id = server()["id"].as_text();
 }
 
 error mcp_specification::check(const node_context& node) const {
@@ -51,7 +51,7 @@ error mcp_specification::check(const node_context& node) const {
             "`serverSpecification.name` starts or ends with a blank"};
   if (typed_server_.wrong || typed_tools_.wrong)
     return typed_server_.wrong ? typed_server_.wrong : typed_tools_.wrong;
-  return is_stdio() || text_of(endpoint_type()).empty() ? error() : check_endpoint(node);
+  return is_stdio() || endpoint_type().as_text().empty() ? error() : check_endpoint(node);
 }
 
 error mcp_specification::check_endpoint(const node_context& node) const {
@@ -62,14 +62,14 @@ error mcp_specification::check_endpoint(const node_context& node) const {
   auto data = endpoint_data();
   for (std::string field :
        {is_direct ? "address" : "groupName", is_direct ? "port" : "serviceName"})
-    if (text_of(data[field]).empty())
+    if (data[field].as_text().empty())
       return missing_field("endpointSpecification.data." + field);
   if (!is_direct)
     return {};
-  if (auto port = parse_int32(text_of(data["port"])); !port || check_port(*port))
+  if (auto port = parse_int32(data["port"].as_text()); !port || check_port(*port))
     return {400, result_code::parameter_validate_error,
             "`endpointSpecification.data.port` is not a port number"};
-  auto address = text_of(data["address"]);
+  auto address = data["address"].as_text();
   if (auto wrong = node.checks.names({.ip = address}))
     return {400, result_code::parameter_validate_error,
             "`endpointSpecification.data.address`: " + *wrong};
@@ -80,8 +80,8 @@ std::optional<instance> mcp_specification::direct_address() const {
   if (is_stdio() || !has_type(endpoint_type(), "DIRECT"))
     return std::nullopt;
   instance x;
-  x.ip = text_of(endpoint_data()["address"]);
-  x.port = static_cast<std::uint16_t>(parse_int32(text_of(endpoint_data()["port"])).value_or(0));
+  x.ip = endpoint_data()["address"].as_text();
+  x.port = static_cast<std::uint16_t>(parse_int32(endpoint_data()["port"].as_text()).value_or(0));
   x.ephemeral = false;
   return x;
 }
@@ -102,12 +102,12 @@ bool mcp_specification::asks_to_be_latest() const {
 std::string mcp_specification::remote_json(const service_ref& service,
                                            const json_value& kept) const {
   auto given = server()["remoteServerConfig"];
-  auto ref = text_of(endpoint_type()).empty() ? given["serviceRef"] : json_value();
-  auto protocol = text_of((ref ? ref : endpoint_data())["transportProtocol"]);
+  auto ref = endpoint_type().as_text().empty() ? given["serviceRef"] : json_value();
+  auto protocol = (ref ? ref : endpoint_data())["transportProtocol"].as_text();
   if (auto address = direct_address(); address && protocol.empty())
     protocol = usual_protocol(address->port);
   if (protocol.empty())
-    protocol = text_of(kept["transportProtocol"]);
+    protocol = kept["transportProtocol"].as_text();
   return with_members(
     given,
     {{"serviceRef",
@@ -125,7 +125,7 @@ std::string mcp_specification::server_json(const server_record& of, const servic
   for (auto field : basic_fields)
     write_field(out, field, server()[field], false);
   out.field("enabled", server()["enabled"].boolean().value_or(true));
-  auto status = text_of(server()["status"]);
+  auto status = server()["status"].as_text();
   out.field("status", status.empty() ? "active" : status);
   out.key("capabilities").begin_array();
   if (!release_.tools.empty())

@@ -17,11 +17,11 @@ std::expected<server_record, error> server_in(const stored_object_ptr& stored,
   auto root = stored->root();
   server_record x;
   x.space = name.namespace_id;
-  x.id = text_of(root["id"]);
-  x.name = text_of(root["name"]);
+  x.id = root["id"].as_text();
+  x.name = root["name"].as_text();
   x.latest = latest_in(root);
   for (auto& one : listed_versions(root))
-    x.versions.push_back({text_of(one["version"]), text_of(one["release_date"])});
+    x.versions.push_back({one["version"].as_text(), one["release_date"].as_text()});
   return x;
 }
 
@@ -53,7 +53,7 @@ std::string_view name_in_tags(const config_entry& x) {
 std::string latest_in(const json_value& list) {
   auto all = listed_versions(list);
   bool is_unpublished = !all.empty() && !all.back()["release_date"].string();
-  return text_of(is_unpublished ? all.back()["version"] : list["latestPublishedVersion"]);
+  return (is_unpublished ? all.back()["version"] : list["latestPublishedVersion"]).as_text();
 }
 
 bool has_type(const json_value& field, std::string_view type) {
@@ -133,10 +133,10 @@ void write_field(json_writer& out, std::string_view name, const json_value& x, b
 }
 
 service_ref service_named(const std::string& space, const json_value& ref) {
-  auto name = text_of(ref["serviceName"]);
+  auto name = ref["serviceName"].as_text();
   if (name.empty())
     return nullptr;
-  auto group = text_of(ref["groupName"]);
+  auto group = ref["groupName"].as_text();
   return make_service_ref({space, group.empty() ? std::string(default_group) : group, name});
 }
 

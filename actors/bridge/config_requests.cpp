@@ -25,11 +25,11 @@ json_writer& start(json_writer& out, const config_key& key, default_tenant tenan
 }
 
 std::optional<config_key> read_key(const json_value& x) {
-  auto data_id = text_of(x["dataId"]);
-  auto space = text_of(x["tenant"]);
+  auto data_id = x["dataId"].as_text();
+  auto space = x["tenant"].as_text();
   if (data_id.empty())
     return std::nullopt;
-  return config_key{space.empty() ? std::string(default_namespace) : space, text_of(x["group"]),
+  return config_key{space.empty() ? std::string(default_namespace) : space, x["group"].as_text(),
                     data_id};
 }
 
@@ -128,9 +128,9 @@ page_end read_names(const nacos_page& page, const std::string& namespace_id,
   bool has_pages = page.api < nacos_api::v2;
   auto items = has_pages ? root["pageItems"] : root.is_array() ? root : root["data"];
   for (auto& x : items.elements()) {
-    auto group = text_of(x["group"]);
-    config_key key{namespace_id, group.empty() ? text_of(x["groupName"]) : group,
-                   text_of(x["dataId"])};
+    auto group = x["group"].as_text();
+    config_key key{namespace_id, group.empty() ? x["groupName"].as_text() : group,
+                   x["dataId"].as_text()};
     if (!key.data_id.empty())
       found.push_back(std::move(key));
   }
@@ -148,7 +148,7 @@ page_end read_tenant_public(const nacos_page& page, std::vector<config_key>& fou
   json_answer document(page.body);
   auto items = document.root()["pageItems"];
   for (auto& x : items.elements()) {
-    if (text_of(x["tenant"]) != default_namespace)
+    if (x["tenant"].as_text() != default_namespace)
       return page_end::last; // this server joins the two tenants
     if (auto key = read_key(x))
       found.push_back(std::move(*key));
@@ -213,18 +213,18 @@ config_page read_config(const nacos_page& page, const config_key& key) {
   auto& fields = *read.found;
   fields.key = key;
   fields.content = *content;
-  fields.encrypted_key = text_of(x["encryptedDataKey"]);
+  fields.encrypted_key = x["encryptedDataKey"].as_text();
   for (auto& [theirs, ours] : details)
-    if (auto value = text_of(x[theirs]); !value.empty())
+    if (auto value = x[theirs].as_text(); !value.empty())
       fields.details.emplace(ours, value);
-  if (auto md5 = text_of(x["md5"]); key.data_id.starts_with("cipher-") && md5 != hex_md5(*content))
+  if (auto md5 = x["md5"].as_text(); key.data_id.starts_with("cipher-") && md5 != hex_md5(*content))
     read.encrypted_md5 = md5;
   return read;
 }
 
 void read_stored_content(const nacos_answer& answer, config_page& x) {
   json_answer document(answer.body);
-  auto content = text_of(document.root()["content"]);
+  auto content = document.root()["content"].as_text();
   auto md5 = *std::exchange(x.encrypted_md5, std::nullopt);
   if (!answer.ok())
     x.problem = answer.problem;

@@ -24,9 +24,9 @@ void add_once(std::vector<T>& all, T x) {
 }
 
 void add_nacos_user(nacos_access& found, const json_value& x) {
-  auto original = text_of(x["username"]);
+  auto original = x["username"].as_text();
   auto name = name_from_nacos(original);
-  auto hash = text_of(x["password"]);
+  auto hash = x["password"].as_text();
   if (name.empty() || is_outside_identity(name) || !hash.starts_with("$2"))
     found.unusable.insert(name);
   else
@@ -38,12 +38,12 @@ page_end take_access(nacos_access& found, const nacos_page& page, const std::str
   auto result = result_in(document.root());
   auto items = result["pageItems"];
   for (auto& x : items.elements()) {
-    auto role = text_of(x["role"]);
-    auto user = name_from_nacos(text_of(x["username"]));
+    auto role = x["role"].as_text();
+    auto user = name_from_nacos(x["username"].as_text());
     if (kind == "user")
       add_nacos_user(found, x);
     else if (kind == "permission")
-      add_once(found.state.permissions[role], {text_of(x["resource"]), text_of(x["action"])});
+      add_once(found.state.permissions[role], {x["resource"].as_text(), x["action"].as_text()});
     else if (found.state.users.contains(user)) // Nacos keeps the roles of removed users
       add_once(found.state.roles[user], role);
   }

@@ -10,7 +10,7 @@ namespace {
 
 catalog_service::host host_of(const json_value& x, std::string_view cluster) {
   catalog_service::host host;
-  host.id = text_of(x["ip"]) + ':' + text_of(x["port"]) + ':' + std::string(cluster);
+  host.id = x["ip"].as_text() + ':' + x["port"].as_text() + ':' + std::string(cluster);
   host.cluster = cluster;
   host.weight = x["weight"].number().value_or(1);
   host.enabled = x["enabled"].boolean().value_or(true);
@@ -47,7 +47,8 @@ struct catalog_run {
 
   void add(const json_value& x, const std::string& space) {
     catalog_service service;
-    service.service = make_service_ref({space, text_of(x["groupName"]), text_of(x["serviceName"])});
+    service.service =
+      make_service_ref({space, x["groupName"].as_text(), x["serviceName"].as_text()});
     if (!seen.insert(service.service->full_name()).second)
       return;
     for (auto& [name, cluster] : x["clusterMap"].members())

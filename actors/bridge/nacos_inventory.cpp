@@ -26,10 +26,10 @@ page_end take_namespaces(nacos_inventory& found, const nacos_page& x) {
   auto all = document.root()["data"];
   found.api = x.api;
   for (auto& one : all.elements()) {
-    auto id = text_of(one["namespace"]);
+    auto id = one["namespace"].as_text();
     found.namespaces.push_back({id.empty() ? std::string(default_namespace) : id,
                                 one["namespaceShowName"].scalar_text().value_or(id),
-                                text_of(one["namespaceDesc"])});
+                                one["namespaceDesc"].as_text()});
     add_searched(found, found.namespaces.back().id);
   }
   return all.is_array() ? page_end::last : page_end::unreadable;

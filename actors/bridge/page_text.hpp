@@ -9,9 +9,6 @@
 /// Texts in the answers of Nacos' HTTP API.
 namespace nacre {
 
-/// A text, number or boolean as text. Empty if there is none.
-inline std::string text_of(const json_value& x) { return x.scalar_text().value_or(""); }
-
 /// The metadata of a service, a cluster or an instance.
 inline metadata_map metadata_in(const json_value& x) {
   return make_metadata(metadata_of(x["metadata"]).value_or(metadata_map()));

@@ -50,7 +50,7 @@ nacos_settings settings_on(const nacos_page& page) {
   for (auto& [name, cluster] : root["clusterMap"].members())
     x.clusters.emplace(name, cluster_settings_of(cluster));
   for (auto& cluster : root["clusters"].elements())
-    x.clusters.emplace(text_of(cluster["name"]), cluster_settings_of(cluster));
+    x.clusters.emplace(cluster["name"].as_text(), cluster_settings_of(cluster));
   return found;
 }
 

@@ -25,7 +25,7 @@ std::multiset<std::string> addresses_in(const std::vector<nacos_page>& pages) {
     json_answer document(page.status == 200 ? page.body : "");
     auto data = document.root()["data"];
     for (auto& x : data.is_array() ? data.elements() : std::vector{data})
-      if (auto address = text_of(x["address"]); !address.empty())
+      if (auto address = x["address"].as_text(); !address.empty())
         all.insert(address);
   }
   return all;

@@ -237,7 +237,7 @@ private:
         copy_next_version();
         return true;
       }
-      version.description = ai::text_of(data["description"]);
+      version.description = data["description"].as_text();
       auto add = [version, theirs = theirs_, content = *content](ai::resource_change& x) {
         x.add_copy_of(*theirs, version, content);
       };

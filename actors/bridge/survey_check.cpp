@@ -68,7 +68,7 @@ private:
         check_token(pages[i].token);
       }
       if (version_.empty())
-        version_ = text_of(result_in(document.root())["version"]);
+        version_ = result_in(document.root())["version"].as_text();
     }
     if (!server_)
       return report();

@@ -19,7 +19,7 @@ nacos_query client_ids_query(nacos_api api) {
 
 /// Bridges and the other nodes of Nacos are connected too.
 bool is_application(std::string_view id, const json_value& info) {
-  auto version = text_of(info["version"]);
+  auto version = info["version"].as_text();
   return info && info["sdkSource"].boolean() != false && !version.starts_with("Nacos-Server")
          && !version.starts_with("Nacre-Bridge") && !id.starts_with(bridge_prefix);
 }
@@ -49,7 +49,7 @@ private:
       json_answer document(page.status == 200 ? page.body : "");
       has_ids = has_ids || document.root()["data"].is_array();
       for (auto& id : document.root()["data"].elements())
-        ids.insert(text_of(id));
+        ids.insert(id.as_text());
     }
     for_each_copy(*node_, order_.link.name, [&](const service_ref&, const instance& x) {
       auto ip = x.ip.str();
@@ -92,9 +92,9 @@ private:
       out.begin_object()
         .field("server", server)
         .field("ip", ip)
-        .field("app", text_of(info["appName"]))
-        .field("version", text_of(info["version"]))
-        .field("uses", info ? text_of(info["labels"]["module"]) : "naming")
+        .field("app", info["appName"].as_text())
+        .field("version", info["version"].as_text())
+        .field("uses", info ? info["labels"]["module"].as_text() : "naming")
         .end_object();
     };
     out.begin_object().key("clients").begin_array();
@@ -106,7 +106,7 @@ private:
         missing[servers[i]] = why.empty() ? unreadable_text(connections[i]) : why;
       for (auto& [id, client] : result_in(document.root()).members())
         if (auto info = client["metaInfo"]; is_application(id, info))
-          write(servers[i], *connected.insert(text_of(info["clientIp"])).first, info);
+          write(servers[i], *connected.insert(info["clientIp"].as_text()).first, info);
     }
     if (!members_.problem.empty())
       missing.emplace(servers.front(), members_.problem);

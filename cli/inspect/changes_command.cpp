@@ -40,7 +40,7 @@ void list_latest_changes(call& c) {
   text_table names({"NAME"});
   for (auto& x : answer.root()["changes"].elements()) {
     rows.add({time_text(integer(x["at"])), cell(x["by"]), change_text(x), changed_name(x),
-              x["instance"].scalar_text().value_or(""), reason_text(x)});
+              x["instance"].as_text(), reason_text(x)});
     names.add({changed_name(x)});
   }
   if (rows.size() == 0)

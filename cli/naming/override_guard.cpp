@@ -46,7 +46,7 @@ std::vector<fields> undo_steps(const std::vector<json_value>& services) {
       steps.push_back({{"namespaceId", cell(service["namespaceId"])},
                        {"service", std::string(service["service"].string().value_or(""))}});
       for (auto& [key, value] : step.members())
-        steps.back().emplace_back(key, value.scalar_text().value_or(""));
+        steps.back().emplace_back(key, value.as_text());
     }
   return steps;
 }

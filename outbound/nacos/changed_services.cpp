@@ -20,7 +20,7 @@ constexpr int pause_factor = 4;
 std::uint64_t hash_of(const json_value& host, std::string_view cluster) {
   std::string text(cluster);
   for (auto* name : {"ip", "port", "weight", "enabled", "valid", "healthy"})
-    text += ' ' + host[name].scalar_text().value_or("");
+    text += ' ' + host[name].as_text();
   for (auto& [key, value] : host["metadata"].members())
     text.append(" ").append(key).append("=").append(value.string().value_or(""));
   return std::hash<std::string>()(text);

@@ -95,7 +95,7 @@ std::string_view declared_type(std::string_view owner, std::string_view name) {
 }
 
 std::optional<bool> flag_in(const json_value& x) {
-  auto text = x.scalar_text().value_or("");
+  auto text = x.as_text();
   if (equals_ignore_case(text, "true") || text == "1")
     return true;
   return equals_ignore_case(text, "false") || text == "0" ? std::optional(false) : std::nullopt;
@@ -128,7 +128,7 @@ struct typed_copy {
 
   void write(const json_value& x, std::string_view type) {
     if (type == "text")
-      out.string(x.scalar_text().value_or(""));
+      out.string(x.as_text());
     else if (type == "flag")
       out.raw(flag_in(x) == true ? "true" : "false");
     else if (type.starts_with('['))

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "protocol/ai/text_of.hpp"
 #include "protocol/text/copy_json.hpp"
+#include "protocol/text/json_reader.hpp"
 
 namespace nacre::ai {
 
@@ -11,7 +11,7 @@ namespace {
 
 /// A version that a scanner has rejected can be a draft again. The result is JSON, or a text of it.
 std::string state_in_nacos(const json_value& version) {
-  auto state = text_of(version["status"]);
+  auto state = version["status"].as_text();
   auto result = version["publishPipelineInfo"];
   json_document text(result.text());
   bool is_rejected = (result.is_object() ? result : text.root())["status"].text() == "REJECTED";
@@ -21,7 +21,7 @@ std::string state_in_nacos(const json_value& version) {
 } // namespace
 
 std::string name_in_nacos(resource_kind kind, const json_value& x) {
-  return text_of(x[kind == resource_kind::prompt ? "promptKey" : "name"]);
+  return x[kind == resource_kind::prompt ? "promptKey" : "name"].as_text();
 }
 
 std::optional<resource> resource_in_nacos(resource_kind kind, const json_value& x,
@@ -30,22 +30,22 @@ std::optional<resource> resource_in_nacos(resource_kind kind, const json_value& 
   auto versions = x[is_prompt ? "versionDetails" : "versions"];
   if (!versions.is_array())
     return std::nullopt;
-  resource found{name_in_nacos(kind, x), text_of(x["description"]),
-                 text_of(x[is_prompt ? "bizTagsStr" : "bizTags"]), x["enable"].boolean() != false};
+  resource found{name_in_nacos(kind, x), x["description"].as_text(),
+                 x[is_prompt ? "bizTagsStr" : "bizTags"].as_text(), x["enable"].boolean() != false};
   for (auto& [label, version] : x["labels"].members())
-    found.labels.emplace(label, text_of(version));
+    found.labels.emplace(label, version.as_text());
   for (auto& one : versions.elements())
     if (auto state = version_state_in(state_in_nacos(one)))
       found.versions.push_back(
-        {.version = text_of(one["version"]),
+        {.version = one["version"].as_text(),
          .state = *state,
-         .author = text_of(one[is_prompt ? "srcUser" : "author"]),
-         .message = text_of(one["commitMsg"]),
+         .author = one[is_prompt ? "srcUser" : "author"].as_text(),
+         .message = one["commitMsg"].as_text(),
          .created_ms = integer(one[is_prompt ? "gmtModified" : "createTime"]),
          .updated_ms = integer(one[is_prompt ? "gmtModified" : "updateTime"]),
-         .approver = text_of(one["approvedBy"])});
+         .approver = one["approvedBy"].as_text()});
     else if (left_out)
-      left_out->emplace(text_of(one["version"]), state_in_nacos(one));
+      left_out->emplace(one["version"].as_text(), state_in_nacos(one));
   std::ranges::reverse(found.versions);
   if (!is_prompt) // those are sorted by their last change, and prompts have no other time
     std::ranges::stable_sort(found.versions, {}, &resource_version::created_ms);

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "protocol/access/crypto.hpp"
-#include "protocol/ai/text_of.hpp"
 #include "protocol/ai/version_order.hpp"
+#include "protocol/text/json_reader.hpp"
 #include "protocol/text/json_writer.hpp"
 #include "protocol/text/text.hpp"
 
@@ -34,7 +34,9 @@ bool is_usable_as_id(std::string_view name) {
   return name.size() <= bytes_max && has_id_characters(name);
 }
 
-signature signature_in(const json_value& x) { return {text_of(x["user"]), text_of(x["account"])}; }
+signature signature_in(const json_value& x) {
+  return {x["user"].as_text(), x["account"].as_text()};
+}
 
 void write_signature(json_writer& out, const signature& x) {
   if (!x.author.empty())
@@ -171,7 +173,7 @@ std::vector<std::string> resource::tags() const {
   std::vector<std::string> all;
   if (json_document json(biz_tags); json.root().is_array())
     for (auto& x : json.root().elements())
-      all.push_back(text_of(x));
+      all.push_back(x.as_text());
   else
     for (auto x : split(biz_tags, ','))
       all.emplace_back(trim(x));
@@ -185,23 +187,23 @@ std::optional<resource> resource_in(const json_value& json) {
   if (!json["name"].string() || !json["versions"].is_array()
       || json["versions"].size() > resource_versions_max)
     return std::nullopt;
-  resource x{text_of(json["name"]), text_of(json["description"]), text_of(json["bizTags"]),
+  resource x{json["name"].as_text(), json["description"].as_text(), json["bizTags"].as_text(),
              json["enable"].boolean() != false, integer(json["updateTime"])};
   x.is_copy = json["copy"].boolean() == true;
   auto request = json["request"];
-  x.request = {text_of(request["what"]), signature_in(request), integer(request["until"])};
+  x.request = {request["what"].as_text(), signature_in(request), integer(request["until"])};
   for (auto& one : json["versions"].elements()) {
-    auto version = text_of(one["version"]);
-    auto state = version_state_in(text_of(one["status"]));
+    auto version = one["version"].as_text();
+    auto state = version_state_in(one["status"].as_text());
     if (state && is_version(version) && !x.find(version))
-      x.versions.push_back({version, *state, text_of(one["author"]), text_of(one["commitMsg"]),
-                            text_of(one["description"]), integer(one["createTime"]),
-                            integer(one["updateTime"]), text_of(one["md5"]), signature_in(one),
-                            text_of(one["approvedBy"])});
+      x.versions.push_back({version, *state, one["author"].as_text(), one["commitMsg"].as_text(),
+                            one["description"].as_text(), integer(one["createTime"]),
+                            integer(one["updateTime"]), one["md5"].as_text(), signature_in(one),
+                            one["approvedBy"].as_text()});
   }
   for (auto& [label, version] : json["labels"].members())
     if (x.labels.size() <= resource_labels_max)
-      x.labels.emplace(label, text_of(version));
+      x.labels.emplace(label, version.as_text());
   return x;
 }
 

@@ -6,8 +6,8 @@
 #include "config/base64.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/ai/field_types.hpp"
-#include "protocol/ai/text_of.hpp"
 #include "protocol/text/copy_json.hpp"
+#include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre::ai {
@@ -124,7 +124,7 @@ std::optional<std::vector<packed_file>> files_in(const json_value& stored) {
     auto content = encoded ? from_base64(*encoded) : x["text"].scalar_text();
     if (!content)
       return std::nullopt;
-    files.push_back({text_of(x["path"]), std::move(*content)});
+    files.push_back({x["path"].as_text(), std::move(*content)});
   }
   return check_paths(files) ? std::nullopt : std::optional(std::move(files));
 }
@@ -150,19 +150,19 @@ std::optional<std::vector<packed_file>> files_in_answer(resource_kind kind, cons
   std::vector<packed_file> files = {{std::string(row_of(kind).main_file), std::string(*main)}};
   for (auto& [key, file] : x["resource"].members()) {
     auto content = file["metadata"]["encoding"].string() == "base64"
-                     ? from_base64(text_of(file["content"]))
-                     : text_of(file["content"]);
+                     ? from_base64(file["content"].as_text())
+                     : file["content"].as_text();
     if (!content)
       return std::nullopt;
-    auto folder = text_of(file["type"]);
-    files.push_back({(folder.empty() ? "" : folder + '/') + text_of(file["name"]), *content});
+    auto folder = file["type"].as_text();
+    files.push_back({(folder.empty() ? "" : folder + '/') + file["name"].as_text(), *content});
   }
   return files;
 }
 
 void write_prompt(json_writer& out, std::string_view key, const json_value& stored,
                   std::string_view md5, bool has_nulls) {
-  out.field("promptKey", key).field("version", text_of(stored["version"]));
+  out.field("promptKey", key).field("version", stored["version"].as_text());
   out.field("template", stored["template"].string().value_or("")).field("md5", md5);
   if (stored["variables"].is_array())
     out.key("variables").raw(with_declared_types(stored["variables"], variables_type).text);

@@ -34,7 +34,7 @@ const cluster_metadata& cluster_of(const service_metadata_ptr& service, std::str
 namespace {
 
 std::string text_member(const json_value& object, std::string_view key) {
-  return object[key].scalar_text().value_or("");
+  return object[key].as_text();
 }
 
 /// Returns the labels A, … in `CONSUMER.label.A = PROVIDER.label.A & …`.

@@ -31,6 +31,8 @@ public:
   /// Converts a string, number or boolean to text, as Jackson does for a `String` field. Returns
   /// nothing for other values.
   std::optional<std::string> scalar_text() const;
+  /// Like `scalar_text`, but empty for other values.
+  std::string as_text() const { return scalar_text().value_or(""); }
   /// For reports of other nodes: empty or 0 if the value is missing or has another type.
   std::string text() const { return std::string(string().value_or("")); }
   std::int64_t integer() const;

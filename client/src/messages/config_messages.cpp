@@ -7,8 +7,6 @@ namespace nacre::sdk {
 
 namespace {
 
-std::string text_of(const json_value& x) { return x.scalar_text().value_or(""); }
-
 std::optional<config_key> read_key(const json_value& x) {
   auto data_id = x["dataId"].string();
   auto group = x["group"].string();
@@ -72,8 +70,8 @@ std::optional<config> read_config(std::string_view body) {
   auto content = root["content"].string();
   if (!content)
     return std::nullopt;
-  return config{std::string(*content), text_of(root["contentType"]), text_of(root["md5"]),
-                text_of(root["encryptedDataKey"])};
+  return config{std::string(*content), root["contentType"].as_text(), root["md5"].as_text(),
+                root["encryptedDataKey"].as_text()};
 }
 
 void write_config(json_writer& out, const config& x) {

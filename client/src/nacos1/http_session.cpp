@@ -34,20 +34,18 @@ error why_unusable(const std::string& server, const result<http_response>& got) 
   return {};
 }
 
-std::string text_of(const json_value& x) { return x.scalar_text().value_or(""); }
-
 http_service service_of(const json_value& x) {
-  return {text_of(x["namespace"]), {text_of(x["serviceName"]), text_of(x["groupName"])}};
+  return {x["namespace"].as_text(), {x["serviceName"].as_text(), x["groupName"].as_text()}};
 }
 
 http_config config_of(const json_value& x) {
-  return {text_of(x["tenant"]), {text_of(x["dataId"]), text_of(x["group"])}};
+  return {x["tenant"].as_text(), {x["dataId"].as_text(), x["group"].as_text()}};
 }
 
 std::vector<known_version> versions_in(const json_value& contexts) {
   std::vector<known_version> versions;
   for (auto& x : contexts.elements())
-    versions.push_back({config_of(x).key, text_of(x["md5"])});
+    versions.push_back({config_of(x).key, x["md5"].as_text()});
   return versions;
 }
 
@@ -59,7 +57,7 @@ constexpr const char* new_state_path = "/v3/admin/core/state";
 std::string version_in(const http_response& x) {
   json_answer document(x.body);
   auto root = document.root();
-  return text_of(root["data"].is_object() ? root["data"]["version"] : root["version"]);
+  return (root["data"].is_object() ? root["data"]["version"] : root["version"]).as_text();
 }
 
 /// Whether a version of Nacos, such as `2.3.0`, compares before it publishes.
@@ -224,7 +222,7 @@ void http_session::change_instances(const json_value& body, steady_time deadline
                                     const done& done) {
   std::vector<instance> wanted;
   if (auto single = read_instance(body["instance"]);
-      single && text_of(body["type"]) == "registerInstance")
+      single && body["type"].as_text() == "registerInstance")
     wanted.push_back(std::move(*single));
   for (auto& each : body["instances"].elements())
     if (auto x = read_instance(each))
@@ -240,8 +238,8 @@ void http_session::change_persistent(const json_value& body, steady_time deadlin
   auto x = read_instance(body["instance"]).value_or(instance());
   x.ephemeral = false;
   auto service = service_of(body);
-  change(text_of(body["type"]) == "registerInstance" ? register_call(service, x)
-                                                     : deregister_call(service, x),
+  change(body["type"].as_text() == "registerInstance" ? register_call(service, x)
+                                                      : deregister_call(service, x),
          "InstanceResponse", deadline, done);
 }
 
@@ -256,12 +254,12 @@ void http_session::list_services(const json_value& body, steady_time deadline, c
     if (list.root()["doms"].is_array()) {
       out.key("serviceNames").begin_array();
       for (auto& name : list.root()["doms"].elements())
-        out.string(text_of(name));
+        out.string(name.as_text());
       out.end_array();
     }
     done(accepted_answer("ServiceListResponse", out.end_object().take()));
   };
-  call(services_call(text_of(body["namespace"]), text_of(body["groupName"]), number("pageNo"),
+  call(services_call(body["namespace"].as_text(), body["groupName"].as_text(), number("pageNo"),
                      number("pageSize")),
        deadline, use);
 }
@@ -286,13 +284,13 @@ void http_session::query_config(const json_value& body, steady_time deadline, co
 void http_session::publish_config(const json_value& body, steady_time deadline, const done& done) {
   auto more = body["additionMap"];
   config version{
-    text_of(body["content"]), text_of(more["type"]), {}, text_of(more["encryptedDataKey"])};
-  auto cas_md5 = text_of(body["casMd5"]);
+    body["content"].as_text(), more["type"].as_text(), {}, more["encryptedDataKey"].as_text()};
+  auto cas_md5 = body["casMd5"].as_text();
   constexpr const char* type = "ConfigPublishResponse";
   auto publish = publish_call(config_of(body), version, cas_md5);
   for (auto& [name, value] : more.members())
     if (name != "type" && name != "encryptedDataKey")
-      publish.parameters.emplace_back(name, text_of(value));
+      publish.parameters.emplace_back(name, value.as_text());
   if (cas_md5.empty())
     return change(std::move(publish), type, deadline, done);
   check_cas(deadline, [=, this, publish = std::move(publish)](const error& problem) {
@@ -312,7 +310,7 @@ void http_session::listen(const json_value& body, steady_time deadline, const do
   auto known = versions_in(contexts);
   if (known.empty())
     return done(accepted_answer("ConfigChangeBatchListenResponse"));
-  auto tenant = text_of(contexts.elements().front()["tenant"]);
+  auto tenant = contexts.elements().front()["tenant"].as_text();
   auto push_change = [this](auto type, auto& change) { push(type, change); };
   http_server& server = *this;
   auto& of = listeners_.try_emplace(tenant, server, address_, push_change).first->second;

@@ -15,14 +15,12 @@ namespace {
 
 constexpr const char* success = R"("resultCode":200,"errorCode":0,"success":true)";
 
-std::string text_of(const json_value& x) { return x.scalar_text().value_or(""); }
-
 service_key service_of(const json_value& body) {
-  return {text_of(body["serviceName"]), text_of(body["groupName"])};
+  return {body["serviceName"].as_text(), body["groupName"].as_text()};
 }
 
 config_key config_of(const json_value& body) {
-  return {text_of(body["dataId"]), text_of(body["group"])};
+  return {body["dataId"].as_text(), body["group"].as_text()};
 }
 
 answer accepted(std::string type, const std::string& fields = {}) {
@@ -90,7 +88,7 @@ answer memory_server::handle(std::uint64_t id, const request& x) {
 answer memory_server::change_instances(client& from, const std::string& type,
                                        const json_value& body) {
   auto service = sdk::text_of(service_of(body));
-  auto action = text_of(body["type"]);
+  auto action = body["type"].as_text();
   std::vector<instance> instances;
   if (action == "registerInstance")
     if (auto x = read_instance(body["instance"]))
@@ -116,7 +114,7 @@ answer memory_server::change_persistent(const json_value& body) {
   all.erase(std::remove_if(all.begin(), all.end(),
                            [&](auto& x) { return x.address() == changed->address(); }),
             all.end());
-  if (text_of(body["type"]) == "registerInstance")
+  if (body["type"].as_text() == "registerInstance")
     all.push_back(std::move(*changed));
   on_service_changed(service);
   return accepted("InstanceResponse");
@@ -125,7 +123,7 @@ answer memory_server::change_persistent(const json_value& body) {
 answer memory_server::list_services(const json_value& body) const {
   std::set<std::string> names;
   auto add = [&](const std::string& service) {
-    if (service_key key(service); key.group == text_of(body["groupName"]))
+    if (service_key key(service); key.group == body["groupName"].as_text())
       names.insert(key.name);
   };
   for (auto& [service, instances] : others_)
@@ -201,13 +199,13 @@ answer memory_server::query_config(const config_key& key) const {
 
 answer memory_server::publish_config(const config_key& key, const json_value& body) {
   auto previous = find_config(key);
-  auto cas_md5 = text_of(body["casMd5"]);
+  auto cas_md5 = body["casMd5"].as_text();
   if (previous && !cas_md5.empty() && cas_md5 != previous->md5)
     return refused("ConfigPublishResponse", 500, "Cas publish fail, server md5 may have changed.");
-  set_config(key, {text_of(body["content"]),
-                   text_of(body["additionMap"]["type"]),
+  set_config(key, {body["content"].as_text(),
+                   body["additionMap"]["type"].as_text(),
                    {},
-                   text_of(body["additionMap"]["encryptedDataKey"])});
+                   body["additionMap"]["encryptedDataKey"].as_text()});
   return accepted("ConfigPublishResponse");
 }
 
@@ -223,7 +221,7 @@ answer memory_server::listen(client& from, const json_value& body) {
     }
     from.listens.insert(sdk::text_of(key));
     auto version = find_config(key);
-    if (text_of(x["md5"]) != (version ? version->md5 : ""))
+    if (x["md5"].as_text() != (version ? version->md5 : ""))
       out.begin_object().field("dataId", key.data_id).field("group", key.group).end_object();
   }
   out.end_array();

@@ -67,7 +67,7 @@ ai_request protected_agent_list(const http_call& c) {
 /// The agent that a card describes, whatever else the request says.
 ai_request agent_of_card(const http_call& c) {
   json_document document(ai_json(c, "agentCard"), json_numbers::exact);
-  auto name = ai::text_of(document.root()["name"]);
+  auto name = document.root()["name"].as_text();
   return name.empty() ? protected_agent(c) : ai_request{ai_namespace(c), name};
 }
 

@@ -41,8 +41,8 @@ std::optional<reply> show_mcp(http_call& c) {
 /// names the namespace only there.
 ai_request specified_mcp(const http_call& c) {
   json_document document(ai_json(c, "serverSpecification"), json_numbers::exact);
-  auto space = ai::text_of(document.root()["namespaceId"]);
-  auto name = ai::text_of(document.root()["name"]);
+  auto space = document.root()["namespaceId"].as_text();
+  auto name = document.root()["name"].as_text();
   return {space.empty() || !c.optional("namespaceId").empty() ? ai_namespace(c)
                                                               : normal_namespace(space),
           name.empty() ? std::string(c.optional("mcpName")) : name};

@@ -70,7 +70,7 @@ std::optional<reply> replace_labels(http_call& c) {
                                                       + " labels and their versions");
   std::map<std::string, std::string> labels;
   for (auto& [label, version] : json.root().members())
-    labels.emplace(label, ai::text_of(version));
+    labels.emplace(label, version.as_text());
   return edit_resource(c, [labels](ai::resource_change& x) {
     x.replace_labels(labels);
     return ok_json;

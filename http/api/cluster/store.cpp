@@ -133,7 +133,7 @@ raft_command read_command(const http_call& c) {
   json_document body(c.request.body);
   if (!body.root().is_object())
     throw refusal{container_error(400, "the body is not a JSON object", c.request.uri)};
-  auto text = [&](std::string_view key) { return body.root()[key].scalar_text().value_or(""); };
+  auto text = [&](std::string_view key) { return body.root()[key].as_text(); };
   return {text("command"), text("value")};
 }
 

@@ -328,7 +328,7 @@ clone_selection read_clone_selection(const http_call& c) {
     refuse_value(c, "the body must be a JSON list of configurations");
   auto text = [](auto& item, std::string_view a, std::string_view b) {
     auto x = item[a].scalar_text();
-    return x ? *x : item[b].scalar_text().value_or("");
+    return x ? *x : item[b].as_text();
   };
   std::string ids;
   for (auto& item : body.root().elements())

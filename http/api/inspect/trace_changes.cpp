@@ -17,7 +17,7 @@ step_list read_steps(const std::vector<peer_answer>& traces) {
   for (auto& trace : traces)
     for (auto& x : trace.json["steps"].elements()) {
       auto text = [&](auto* key) { return x[key].string().value_or(""); };
-      auto id = x["commit"].scalar_text().value_or("");
+      auto id = x["commit"].as_text();
       if (x["version"])
         id.append(text("version")).append(text("state")).append(text("client"));
       all.push_back({x, trace.node, text("action"), text("peer"), text("client"), std::move(id),

@@ -42,10 +42,10 @@ std::optional<std::vector<batch_target>> read_targets(const http_call& c) {
   bool is_empty = true;
   for (auto& x : root.elements()) {
     is_empty = false;
-    auto cluster = x["clusterName"].scalar_text().value_or("");
+    auto cluster = x["clusterName"].as_text();
     auto port = parse_int32(x["port"].scalar_text().value_or("0")).value_or(0);
     if (port >= 0 && port <= 65535)
-      targets.push_back({x["ip"].scalar_text().value_or(""), static_cast<std::uint16_t>(port),
+      targets.push_back({x["ip"].as_text(), static_cast<std::uint16_t>(port),
                          is_blank(cluster) ? std::string(default_cluster) : std::move(cluster),
                          x["ephemeral"].boolean().value_or(true)});
   }

@@ -327,7 +327,7 @@ undo_steps read_undo_steps(const http_call& c, const override_task& scope) {
                      + " steps");
   undo_steps steps;
   for (auto& step : body.root().elements()) {
-    auto text_of = [&](std::string_view key) { return step[key].scalar_text().value_or(""); };
+    auto text_of = [&](std::string_view key) { return step[key].as_text(); };
     auto [namespace_id, name] = std::pair(text_of("namespaceId"), text_of("service"));
     auto parts = split_grouped_name(name);
     auto service = make_service_ref({namespace_id, parts.group, parts.name});

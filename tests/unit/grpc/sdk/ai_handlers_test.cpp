@@ -64,7 +64,7 @@ TEST_CASE("after a rollback, queries get the version that runs") {
   };
   auto returned = [&](const std::string& version = "") {
     answer found(node.call("QueryMcpServerRequest", query(version)));
-    return ai::text_of(found.root["mcpServerDetailInfo"]["version"]);
+    return found.root["mcpServerDetailInfo"]["version"].as_text();
   };
   node.call("ReleaseMcpServerRequest", release("1"));
   change_address("registerEndpoint", "1");
@@ -97,7 +97,7 @@ TEST_CASE("queries don't fall back to a version that is withheld, or from a disa
               + runs + "\"}");
   outlast_start_of_version(node);
   answer found(node.call("QueryMcpServerRequest", query()));
-  CHECK(ai::text_of(found.root["mcpServerDetailInfo"]["version"]) == latest);
+  CHECK(found.root["mcpServerDetailInfo"]["version"].as_text() == latest);
 }
 
 TEST_CASE("a released MCP server is found, with each of its versions") {
