@@ -203,7 +203,7 @@ std::optional<bool> json_value::boolean() const {
 }
 
 std::int64_t json_value::integer() const {
-  constexpr double exact_max = 1e15;
+  constexpr double exact_max = 0x1p53;
   return static_cast<std::int64_t>(std::clamp(number().value_or(0), -exact_max, exact_max));
 }
 

@@ -35,6 +35,7 @@ public:
   std::string as_text() const { return scalar_text().value_or(""); }
   /// For reports of other nodes: empty or 0 if the value is missing or has another type.
   std::string text() const { return std::string(string().value_or("")); }
+  /// Limited to ±2^53, where a `double` stops being exact, so that sums of reports don't overflow.
   std::int64_t integer() const;
 
   /// Returns the member `key` of an object. Without such a member, the result converts to false.

@@ -236,6 +236,19 @@ TEST_CASE("numbers and their string forms have different types") {
   CHECK(root["d"].boolean() == true);
 }
 
+TEST_CASE("an integer is exact up to 2^53, and limited beyond") {
+  auto read = [](std::string_view text) { return json_document(text).root().integer(); };
+  constexpr auto max = std::int64_t{1} << 53;
+  CHECK(read("1800000000000001") == 1'800'000'000'000'001); // microseconds since 1970
+  CHECK(read("9007199254740991") == max - 1);
+  CHECK(read("-9007199254740991") == 1 - max);
+  CHECK(read("18446744073709551615") == max);
+  CHECK(read("1e308") == max);
+  CHECK(read("-1e308") == -max);
+  CHECK(read("-1.9") == -1);
+  CHECK(read(R"("1")") == 0);
+}
+
 TEST_CASE("several documents can be read at the same time") {
   json_document outer(R"({"a":"{\"b\":[1,2,3]}","c":"tail"})");
   auto text = outer.root()["a"].string();
