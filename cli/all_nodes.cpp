@@ -15,7 +15,7 @@ std::string problem_of(const json_value& x) {
   if (auto why = x["error"].string())
     return std::string(*why);
   constexpr std::int64_t ok = 200;
-  if (integer(x["status"]) == ok)
+  if (x["status"].integer() == ok)
     return {};
   auto why = x["answer"]["error"].string();
   return why ? std::string(*why) : "status " + cell(x["status"]);
@@ -26,7 +26,7 @@ std::string problem_of(const json_value& x) {
 std::vector<node_answer> answers_of_nodes(const json_value& response) {
   std::vector<node_answer> answers;
   for (auto& x : response["nodes"].elements())
-    answers.push_back({cell(x["node"]), x["answer"], problem_of(x), integer(x["status"])});
+    answers.push_back({cell(x["node"]), x["answer"], problem_of(x), x["status"].integer()});
   return answers;
 }
 

@@ -17,7 +17,7 @@ std::int64_t count(node_client& node, const std::string& path, fields filter) {
   filter.insert(filter.end(), {{"pageNo", "1"}, {"pageSize", "1"}});
   auto json = node.get(path, filter);
   json_answer answer(json);
-  return integer(answer.root()["data"]["totalCount"]);
+  return answer.root()["data"]["totalCount"].integer();
 }
 
 } // namespace

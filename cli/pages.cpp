@@ -26,8 +26,8 @@ std::string read_pages(node_client& node, const std::string& path, fields parame
 }
 
 void warn_of_rows_left_out(std::size_t shown, const json_value& found) {
-  if (integer(found) > static_cast<std::int64_t>(shown))
-    std::cerr << "warning: only " << shown << " of " << integer(found) << " rows are listed"
+  if (found.integer() > static_cast<std::int64_t>(shown))
+    std::cerr << "warning: only " << shown << " of " << found.integer() << " rows are listed"
               << std::endl;
 }
 

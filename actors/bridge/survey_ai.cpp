@@ -89,16 +89,16 @@ private:
       auto data = answer.root()["data"];
       if (!data["pageItems"].is_array())
         return page_end::unreadable;
-      if (integer(data["pageNumber"]) <= 1)
+      if (data["pageNumber"].integer() <= 1)
         seen->clear();
       for (auto& x : data["pageItems"].elements())
         if (ai::resource_name one(kind, space, ai::name_in_nacos(kind, x));
             seen->insert(one.key()).second)
           waiting_.push_back(std::move(one));
       // Nacos may send smaller pages than requested.
-      bool has_more = integer(data["pageNumber"]) < integer(data["pagesAvailable"]);
+      bool has_more = data["pageNumber"].integer() < data["pagesAvailable"].integer();
       // Its order can change between two pages.
-      if (!has_more && std::ssize(*seen) < integer(data["totalCount"]))
+      if (!has_more && std::ssize(*seen) < data["totalCount"].integer())
         blocked_.push_back("the list of the kind " + std::string(ai::row_of(kind).title) + " in "
                            + space + " has changed while it was read: repeat the command");
       return has_more ? page_end::more : page_end::last;

@@ -144,7 +144,7 @@ void service_poll::take_from_neighbour(const server_response& x) {
     return;
   }
   if (neighbour_cursor_.empty())
-    neighbour_as_of_ = client.asked_at() - milliseconds(integer(answer["ageMs"]));
+    neighbour_as_of_ = client.asked_at() - milliseconds(answer["ageMs"].integer());
   cursor_.clear(); // it belongs to the lists that these replace
   lists.take_page(answer);
   neighbour_cursor_ = answer["cursor"].string().value_or("");

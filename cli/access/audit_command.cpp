@@ -45,7 +45,7 @@ std::vector<audit_entry> merged_entries(const std::vector<node_answer>& nodes, s
     for (auto& entry : x.answer["entries"].elements())
       all.push_back({x.node, entry});
   std::ranges::stable_sort(
-    all, [](auto& a, auto& b) { return integer(a.what["at"]) > integer(b.what["at"]); });
+    all, [](auto& a, auto& b) { return a.what["at"].integer() > b.what["at"].integer(); });
   all.resize(std::min(all.size(), limit));
   return all;
 }
@@ -65,9 +65,9 @@ std::string continued_search(node_client& node, const fields& search, std::size_
   auto entries = first["entries"].elements();
   auto next = first["continueTo"];
   while (next.number() && entries.size() < limit) {
-    auto to = integer(next);
+    auto to = next.integer();
     // The next page repeats the entries of this millisecond.
-    std::erase_if(entries, [&](auto& x) { return integer(x["at"]) <= to; });
+    std::erase_if(entries, [&](auto& x) { return x["at"].integer() <= to; });
     auto parameters = search;
     parameters.emplace_back("limit", std::to_string(limit - entries.size()));
     parameters.emplace_back("to", std::to_string(to));
@@ -75,7 +75,7 @@ std::string continued_search(node_client& node, const fields& search, std::size_
     for (auto& x : page["entries"].elements())
       entries.push_back(x);
     next = page["continueTo"];
-    if (next.number() && integer(next) >= to && entries.size() < limit)
+    if (next.number() && next.integer() >= to && entries.size() < limit)
       throw failure("the search doesn't get beyond " + time_text(to));
   }
   json_writer out;
@@ -83,7 +83,7 @@ std::string continued_search(node_client& node, const fields& search, std::size_
   for (auto& x : entries)
     copy_json(out, x);
   out.end_array().key("continueTo");
-  next.number() ? out.integer(integer(next)) : out.null();
+  next.number() ? out.integer(next.integer()) : out.null();
   return out.end_object().take();
 }
 
@@ -106,7 +106,7 @@ std::string search_all_logs(node_client& node, const fields& filters, std::size_
     out.begin_object().field("node", cell(x["node"]));
     try {
       auto answer = continued_search(node, search, limit, x["answer"]);
-      out.field("status", integer(x["status"])).key("answer").raw(answer);
+      out.field("status", x["status"].integer()).key("answer").raw(answer);
     } catch (const failure& failed) {
       copy_json(out.field("error", failed.what()).key("answer"), x["answer"]);
     }
@@ -126,7 +126,7 @@ void show_audit(call& c) {
   auto nodes = answers_of_nodes(response.root());
   text_table rows({"TIME", "WHO", "WHAT", "PARAMETERS", "RESULT", "NODE"});
   for (auto& [node, x] : merged_entries(nodes, limit))
-    rows.add({time_text(integer(x["at"])), caller_of(x), cell(x["action"]), parameters_of(x),
+    rows.add({time_text(x["at"].integer()), caller_of(x), cell(x["action"]), parameters_of(x),
               result_of(x), node});
   c.show(json, rows);
   report_missing_nodes(c, nodes);

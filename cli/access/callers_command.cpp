@@ -40,7 +40,7 @@ text_table::cells row_of_caller(const json_value& x) {
   });
   return {login == "valid" ? cell(x["user"]) : '(' + (login == "none" ? "no" : login) + " login)",
           cell(x["address"]), application_name(x["app"], x["version"]),
-          x["connected"].boolean() == true ? "connected" : span_text(integer(x["idleMs"])),
+          x["connected"].boolean() == true ? "connected" : span_text(x["idleMs"].integer()),
           lacks.empty() ? "-" : lacks};
 }
 
@@ -53,7 +53,7 @@ void show_callers(call& c) {
   json_answer response(json);
   auto nodes = answers_of_nodes(response.root());
   auto verdict = joined_in(c, response.root());
-  auto found = integer(verdict["found"]), refused = integer(verdict["inTrouble"]);
+  auto found = verdict["found"].integer(), refused = verdict["inTrouble"].integer();
   std::vector<json_value> shown;
   for (auto& x : nodes)
     for (auto& one : x.answer["callers"].elements())

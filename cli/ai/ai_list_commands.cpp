@@ -24,7 +24,7 @@ void list_ai_resources(call& c) {
       rows.add({std::string(kind.word) + '/' + ai::name_in_nacos(kind.kind, x),
                 x["enable"].boolean() == false ? "disabled" : cell(x["labels"][ai::latest_label]),
                 labels, cell(x["editingVersion"]),
-                time_text(integer(x[x["updateTime"] ? "updateTime" : "gmtModified"]))});
+                time_text(x[x["updateTime"] ? "updateTime" : "gmtModified"].integer())});
     };
     json += (json.empty() ? "" : "\n")
             + read_pages(c.node(), "/v3/admin/ai" + std::string(kind.path) + "/list",
@@ -61,7 +61,7 @@ void print_resource_changes(std::ostream& out, call& c, const config_key& key) {
                                                                 {"pageNo", "1"},
                                                                 {"pageSize", "10"}}));
     for (auto& x : page.root()["data"]["pageItems"].elements())
-      rows.add({time_text(integer(x["modifyTime"])), cell(x["srcUser"]),
+      rows.add({time_text(x["modifyTime"].integer()), cell(x["srcUser"]),
                 cell(x["opType"]).starts_with('D') ? "deleted" : cell(x["message"])});
     rows.print(out);
   } catch (const not_permitted&) {
@@ -81,7 +81,7 @@ void show_ai_resource(call& c) {
   json_answer answer(json);
   if (auto open = answer.root()["data"]["request"])
     out << with_visible_characters(cell(open["by"]) + " has asked to " + cell(open["what"]))
-        << ". Another user can confirm this until " << time_text(integer(open["until"])) << ".\n";
+        << ". Another user can confirm this until " << time_text(open["until"].integer()) << ".\n";
   print_resource_versions(out << '\n', x);
   print_resource_changes(out << '\n', c, named.name.key());
   if (x.draft())

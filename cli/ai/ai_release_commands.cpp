@@ -108,7 +108,7 @@ void remove_ai_leftovers(call& c) {
     return c.node().send("DELETE", "/nacre/admin/ai/leftovers", {{"dryRun", is_trial}});
   };
   auto count_in = [](const std::string& json) {
-    return counted(integer(json_answer(json).root()["configurations"]), "configuration");
+    return counted(json_answer(json).root()["configurations"].integer(), "configuration");
   };
   if (!c.has("--timeout"))
     c.node().raise_timeout(std::chrono::hours(1));

@@ -18,8 +18,8 @@ void copy_nacos_ai(call& c) {
   json_answer document(json);
   auto x = document.root();
   auto text = lines_of_texts(x["changes"], "") + (is_trial ? "would copy " : "copied ")
-              + counted(integer(x["versions"]), "version") + " of "
-              + counted(integer(x["resources"]), "prompt, skill or AgentSpec",
+              + counted(x["versions"].integer(), "version") + " of "
+              + counted(x["resources"].integer(), "prompt, skill or AgentSpec",
                         "prompts, skills and AgentSpecs")
               + '\n' + lines_of_texts(x["blocked"], "not copied: ")
               + lines_of_texts(x["unreleased"], "left out, because Nacos has not released it: ")

@@ -47,7 +47,7 @@ std::vector<bridge_note> notes_in(const bridge_reports& x, std::int64_t& unliste
       notes.push_back({one, "override: " + cell(one["what"]) + " (" + cell(one["reason"]) + ')'});
     for (auto& one : services["dropped"].elements())
       notes.push_back({one, "dropped, because it is unknown who set it: " + cell(one["what"])});
-    unlisted += integer(services["overridesFound"]) - std::ssize(services["overrides"].elements());
+    unlisted += services["overridesFound"].integer() - std::ssize(services["overrides"].elements());
   }
   return notes;
 }

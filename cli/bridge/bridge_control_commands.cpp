@@ -43,7 +43,7 @@ json_value conflict_in(const call& c, const json_value& bridge) {
 void confirm_decision(call& c, const std::string& bridge, const std::string& kept) {
   auto key = c.grouped("CONFIGURATION");
   auto is_carried_out = [&](const bridge_reports& x, auto) {
-    return integer(x.joined["waiting"]) == 0 && std::ranges::none_of(x.parts, [&](auto& part) {
+    return x.joined["waiting"].integer() == 0 && std::ranges::none_of(x.parts, [&](auto& part) {
              return conflict_in(c, part).is_object();
            });
   };
@@ -84,11 +84,11 @@ void resolve_conflict(call& c) {
 
 void accept_removals(call& c) {
   bridge_reports x(c, bridge_name(c));
-  auto held_configs = integer(x.joined["heldConfigurations"]);
+  auto held_configs = x.joined["heldConfigurations"].integer();
   auto configs = counted(held_configs, "configuration") + " that only one side still has";
   // After a restart of Nacos, an operator may only mean the instances.
   bool removes_configs =
-    held_configs > 0 && (integer(x.joined["heldInstances"]) == 0 || c.has("--yes"));
+    held_configs > 0 && (x.joined["heldInstances"].integer() == 0 || c.has("--yes"));
   if (removes_configs && !c.has("--yes"))
     confirm_on_terminal("Remove " + configs + "?");
   post_to_each_node(c, "/removals", {{"configurations", removes_configs ? "true" : "false"}});

@@ -33,14 +33,14 @@ std::pair<bridge_reports, bool> compare_again(call& c) {
   auto has_ended = [&](const bridge_reports& reports, auto asked) {
     const auto& x = reports.joined;
     auto is_fresh = [&](const json_value& age) {
-      return age.number() && asked - std::chrono::milliseconds(integer(age)) >= start;
+      return age.number() && asked - std::chrono::milliseconds(age.integer()) >= start;
     };
     bool has_instances = std::ranges::any_of(reports.parts, [&](auto& part) {
-      return is_fresh(part["services"]["comparison"]["ageMs"]) && integer(x["unconfirmed"]) == 0;
+      return is_fresh(part["services"]["comparison"]["ageMs"]) && x["unconfirmed"].integer() == 0;
     });
     bool lacks_services = reports.has("services-problem");
     is_compared = is_fresh(x["configurationsAgeMs"])
-                  && (lacks_services || (has_instances && integer(x["waiting"]) == 0));
+                  && (lacks_services || (has_instances && x["waiting"].integer() == 0));
     // Some problems keep the comparison from ending. It then is an obstacle of its own.
     return is_compared || reports.has("paused")
            || (reports.has_problem() && asked > start + timeout_with_problem);
@@ -123,10 +123,10 @@ void finish_move(call& c) {
   verdict_of(c, bridge_name(c)); // fails at once without a bridge, or a verdict
   auto [x, is_compared] = compare_again(c);
   json_answer taken(take_over(c, x.joined["leader"].text(), require_no_obstacles(c, is_compared)));
-  if (integer(taken.root()["failed"]) > 0)
+  if (taken.root()["failed"].integer() > 0)
     throw failure("not finished: " + cell(taken.root()["problem"]), exit_status::unhealthy);
   c.out << "nacre has taken over "
-        << counted(integer(taken.root()["registered"]), "persistent instance") << ".\n";
+        << counted(taken.root()["registered"].integer(), "persistent instance") << ".\n";
   for (auto& one : taken.root()["leftBehind"].elements())
     c.out << "stays behind: " << with_visible_characters(cell(one)) << '\n';
   c.out << notes_text(x, SIZE_MAX, "");
@@ -139,7 +139,7 @@ void remove_bridge(call& c) {
   json_answer verdict(verdict_of(c, name));
   auto x = verdict.root();
   auto missing = x["missingNodes"].elements();
-  if (auto count = integer(x["onlyInNacos"]); (count > 0 || !missing.empty()) && !c.has("--yes")) {
+  if (auto count = x["onlyInNacos"].integer(); (count > 0 || !missing.empty()) && !c.has("--yes")) {
     auto copies = missing.empty() ? "nacre has copies of " + counted(count, "instance")
                                   : printable(cell(missing.front()["node"]))
                                       + " doesn't answer, so nacre may have copies of instances";

@@ -38,13 +38,13 @@ void check_bridge(call& c) {
   // After a problem, the numbers are incomplete.
   if (x["reachable"].boolean().value_or(false)
       && (x["complete"].boolean().value_or(x["problems"].size() == 0)
-          || integer(x["services"]) > 0)) {
+          || x["services"].integer() > 0)) {
     out << "Nacos " << printable(cell(x["version"])) << ", members " << text_list(x["members"])
-        << "\nwill be copied: " << counted(integer(x["services"]), "service") << ", "
-        << counted(integer(x["instances"]), "instance") << ", "
+        << "\nwill be copied: " << counted(x["services"].integer(), "service") << ", "
+        << counted(x["instances"].integer(), "instance") << ", "
         << counted(std::ssize(x["namespaces"].elements()), "namespace") << ", "
-        << counted(integer(x["configurations"]), "configuration") << '\n';
-    if (auto both = integer(x["configurationsOnBothSides"]); both > 0)
+        << counted(x["configurations"].integer(), "configuration") << '\n';
+    if (auto both = x["configurationsOnBothSides"].integer(); both > 0)
       out << both << " of them exist in nacre too. Where the contents differ, you decide later.\n";
   }
   for (auto& problem : x["problems"].elements())

@@ -28,29 +28,29 @@ std::string configs_text(const json_value& x) {
   if (!x["equalConfigurations"].number())
     return "not compared yet";
   auto text =
-    cell(x["equalConfigurations"]) + " equal, " + counted(integer(x["conflicts"]), "conflict");
-  if (integer(x["failedConfigurations"]) > 0)
+    cell(x["equalConfigurations"]) + " equal, " + counted(x["conflicts"].integer(), "conflict");
+  if (x["failedConfigurations"].integer() > 0)
     text += ", " + cell(x["failedConfigurations"]) + " that can't be exchanged";
-  if (integer(x["keptConfigurations"]) > 0)
+  if (x["keptConfigurations"].integer() > 0)
     text += ", " + cell(x["keptConfigurations"]) + " that only nacre has kept";
   return text;
 }
 
 void show_bridge(call& c, std::ostream& out, const json_value& x) {
   bool can_move = x["canMove"].boolean() == true, is_over = x["nacosStopped"].boolean() == true;
-  auto delay = integer(x["delayMs"]);
+  auto delay = x["delayMs"].integer();
   out << printable(cell(x["name"])) << " (" << text_list(x["servers"]) << "): " << stop_text(x)
       << '\n';
   if (!is_over)
     out << (can_move ? "  applications can move in either direction\n"
                      : "  applications can't move yet\n")
         << "  registered in Nacos, copied to nacre: "
-        << counted(integer(x["fromNacos"]), "instance") << '\n'
-        << "  registered in nacre, copied to Nacos: " << counted(integer(x["toNacos"]), "instance")
+        << counted(x["fromNacos"].integer(), "instance") << '\n'
+        << "  registered in nacre, copied to Nacos: " << counted(x["toNacos"].integer(), "instance")
         << (delay > 0 ? ", the last one after " + span_text(delay) : "") << '\n'
         << "  configurations: " << configs_text(x) << '\n';
   if (x["ageMs"].number() && !is_over)
-    out << "  both sides were compared " << span_text(integer(x["ageMs"])) << " ago\n";
+    out << "  both sides were compared " << span_text(x["ageMs"].integer()) << " ago\n";
   if (x["hasAiResources"].boolean() == true && x["canStop"].boolean() == true)
     out << "  prompts, skills and AgentSpecs are only compared by nacre bridge finish\n";
   out << notes_text(bridge_reports(c, x["name"].text()), notes_shown, "  ");

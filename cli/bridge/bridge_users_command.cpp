@@ -41,18 +41,18 @@ void copy_nacos_users(call& c) {
   std::ostringstream out;
   out << lines_of_texts(x["additions"], "")
       << lines_of_texts(x["removals"], are_removals_left ? "not done: " : "") << "copied "
-      << counted(integer(x["users"]), "user") << " with their passwords, "
-      << counted(integer(x["changes"]), "change") << " in total\n"
+      << counted(x["users"].integer(), "user") << " with their passwords, "
+      << counted(x["changes"].integer(), "change") << " in total\n"
       << lines_of_texts(x["blocked"], "not copied: ") << lines_of_texts(x["kept"], "stays: ")
       << lines_of_texts(x["notes"], "note: ")
       << lines_of_texts(x["regularExpressions"],
                         "warning: nacre only knows * as a wildcard, so replace this permission: ");
   if (are_removals_left)
     out << "nothing was removed: repeat the command and confirm, or use --yes\n";
-  if (integer(x["failed"]) > 0)
-    out << integer(x["failed"])
+  if (x["failed"].integer() > 0)
+    out << x["failed"].integer()
         << " failed, the last one because: " << printable(cell(x["problem"])) << '\n';
-  if (are_removals_left || x["blocked"].size() > 0 || integer(x["failed"]) > 0)
+  if (are_removals_left || x["blocked"].size() > 0 || x["failed"].integer() > 0)
     c.status = exit_status::unhealthy;
   c.show(json, out.str());
 }

@@ -33,7 +33,7 @@ void show_cluster(call& c) {
   for (auto& one : x["members"].elements()) {
     auto peer = one["peer"];
     auto span = [&](const char* key) {
-      auto ms = integer(peer[key]);
+      auto ms = peer[key].integer();
       return peer && ms > 0 ? span_text(ms) : "-";
     };
     bool is_self = cell(one["address"]) == cell(x["self"]);
@@ -63,7 +63,7 @@ void list_differing(call& c) {
     rows.print(text);
   else
     text << "No service differs.\n";
-  if (auto left_out = integer(x["found"]) - static_cast<std::int64_t>(rows.size()); left_out > 0)
+  if (auto left_out = x["found"].integer() - static_cast<std::int64_t>(rows.size()); left_out > 0)
     text << '\n' << left_out << " more are left out\n";
   for (auto& missing : x["missingNodes"].elements())
     text << '\n'
@@ -83,7 +83,7 @@ void compare_nodes(call& c) {
   for (auto& x : answer.root()["nodes"].elements()) {
     auto clients =
       join_list(x["differences"].elements(), ", ", [](auto& one) { return cell(one["client"]); });
-    is_known = is_known || integer(x["records"]) > 0;
+    is_known = is_known || x["records"].integer() > 0;
     bool answered = x["answered"].boolean().value_or(false);
     bool is_equal = x["equal"].boolean().value_or(false);
     rows.add({cell(x["node"]),

@@ -124,7 +124,7 @@ void list_applications(call& c) {
                 + (x["ips"].size() > shown_max ? ", …" : ""),
               cell(x["withoutTls"])});
   c.show(json, rows);
-  if (auto more = integer(all["unlisted"]); more > 0)
+  if (auto more = all["unlisted"].integer(); more > 0)
     std::cerr << "warning: the list lacks " << more << " small groups\n";
   report_missing_nodes(c, answers_of_nodes(response.root()));
 }
@@ -146,7 +146,7 @@ void list_connections(call& c) {
   text_table rows({"ID", "CLIENT", "APPLICATION", "SDK", "CONNECTED", "TLS"});
   for (auto& x : answer.root()["connections"].elements())
     rows.add({cell(x["id"]), cell(x["ip"]), cell(x["app"]), cell(x["version"]),
-              time_text(integer(x["connectedAt"])), x["tls"].boolean() == true ? "yes" : "no"});
+              time_text(x["connectedAt"].integer()), x["tls"].boolean() == true ? "yes" : "no"});
   c.show(json, rows);
   warn_of_rows_left_out(rows.size(), answer.root()["found"]);
 }

@@ -9,7 +9,7 @@ namespace nacre::cli {
 namespace {
 
 std::chrono::milliseconds time_in(const json_value& x) {
-  return std::chrono::milliseconds(integer(x));
+  return std::chrono::milliseconds(x.integer());
 }
 
 } // namespace

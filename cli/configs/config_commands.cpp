@@ -65,7 +65,7 @@ void list_configs(call& c) {
                           {"search", "blur"}},
                          [&](const json_value& x) {
                            rows.add({grouped_name(x["groupName"], x["dataId"]), cell(x["type"]),
-                                     time_text(integer(x["modifyTime"])), cell(x["md5"])});
+                                     time_text(x["modifyTime"].integer()), cell(x["md5"])});
                          });
   if (rows.size() == 0)
     c.require_namespace();
@@ -176,7 +176,7 @@ void show_history(call& c) {
     read_pages(c.node(), "/v3/admin/cs/history/list", config_of(c), [&](const json_value& x) {
       auto gray = x["grayName"].string().value_or("");
       auto approval = x["approvedBy"] ? ", approved by " + cell(x["approvedBy"]) : "";
-      rows.add({cell(x["id"]), time_text(integer(x["modifyTime"])), operation_of(x),
+      rows.add({cell(x["id"]), time_text(x["modifyTime"].integer()), operation_of(x),
                 cell(x["srcUser"]) + approval, cell(x["srcIp"]),
                 std::string(gray.empty() ? "formal" : gray), cell(x["message"])});
     });

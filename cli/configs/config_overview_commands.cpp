@@ -14,7 +14,7 @@ namespace nacre::cli {
 namespace {
 
 /// When a namespace got its version, or `-` if it has none.
-std::string changed_in(const json_value& side) { return time_text(integer(side["modifiedAt"])); }
+std::string changed_in(const json_value& side) { return time_text(side["modifiedAt"].integer()); }
 
 void compare_configs(call& c) {
   auto& from = c["FROM"];

@@ -90,9 +90,9 @@ std::string comparison_of_draft(const json_value& x) {
       text += label + with_visible_characters(value) + '\n';
   };
   add("State:       ", state_of_draft(x));
-  add("Author:      ", cell(x["author"]) + ", " + time_text(integer(x["submittedAt"])));
+  add("Author:      ", cell(x["author"]) + ", " + time_text(x["submittedAt"].integer()));
   add("Message:     ", draft_text(x["message"]));
-  add("Publish at:  ", integer(x["publishAt"]) == 0 ? "" : time_text(integer(x["publishAt"])));
+  add("Publish at:  ", x["publishAt"].integer() == 0 ? "" : time_text(x["publishAt"].integer()));
   add("Approved by: ", draft_text(x["approvedBy"]));
   add("Closed by:   ", draft_text(x["closedBy"]));
   add("Reason:      ", draft_text(x["reason"]));
@@ -127,7 +127,7 @@ void list_open_drafts(call& c) {
     rows.add({cell(x["id"]), state_of_draft(x), cell(x["namespaceId"]),
               grouped_name(x["groupName"], x["dataId"]),
               cell(x["action"]) + (gray.empty() ? "" : ' ' + std::string(gray)), cell(x["author"]),
-              time_text(integer(x["publishAt"])), cell(x["message"])});
+              time_text(x["publishAt"].integer()), cell(x["message"])});
   }
   if (rows.size() == 0)
     c.require_namespace();
@@ -195,7 +195,7 @@ std::string confirm_draft(call& c) {
       "the configuration has changed since the draft was submitted, so it can't be approved");
   if (cell(x["state"]) != "pending")
     throw failure("the state of draft " + cell(x["id"]) + " is " + printable(cell(x["state"])));
-  auto at = c.has("--at") ? time_to_publish(c) : integer(x["publishAt"]);
+  auto at = c.has("--at") ? time_to_publish(c) : x["publishAt"].integer();
   c.out << comparison_of_draft(x) << std::endl;
   confirm("Approve draft " + cell(x["id"]) + ", and " + effect_of_draft(x)
             + (at > draft_clock_ms() ? " at " + time_text(at) : " now") + '?',
@@ -211,7 +211,7 @@ void approve_shown_draft(call& c) {
   json_answer answer(json);
   auto x = answer.root();
   c.show(json, cell(x["state"]) == "scheduled" ? "scheduled: " + effect_of_draft(x) + " at "
-                                                   + time_text(integer(x["publishAt"])) + '\n'
+                                                   + time_text(x["publishAt"].integer()) + '\n'
                                                : "approved and done: " + effect_of_draft(x) + '\n');
 }
 

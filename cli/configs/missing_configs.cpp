@@ -44,7 +44,7 @@ void list_missing_configs(call& c) {
   }
   c.show(json, rows);
   report_missing_nodes(c, answers_of_nodes(response.root()));
-  if (auto more = integer(all["unlisted"]); more > 0)
+  if (auto more = all["unlisted"].integer(); more > 0)
     std::cerr << "nacre: the nodes have " << more << " more" << std::endl;
 }
 

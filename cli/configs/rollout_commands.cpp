@@ -141,7 +141,7 @@ void list_open_rollouts(call& c) {
     auto addresses = x["addresses"].elements();
     bool is_for_all = !addresses.empty() && addresses.front().string() == all_addresses;
     rows.add({grouped_name(x["groupName"], x["dataId"]), cell(x["namespaceId"]), cell(x["id"]),
-              time_text(integer(x["startedAt"])), cell(x["author"]),
+              time_text(x["startedAt"].integer()), cell(x["author"]),
               is_for_all ? "all" : std::to_string(addresses.size()), cell(x["message"])});
   }
   if (rows.size() == 0)

@@ -209,7 +209,7 @@ std::optional<rollout_driver::open_rollout> rollout_driver::read_rollout() {
   auto all = answer.root()["rollouts"].elements();
   if (all.empty())
     return std::nullopt;
-  open_rollout found{static_cast<std::uint64_t>(integer(all.front()["id"])), {}};
+  open_rollout found{static_cast<std::uint64_t>(all.front()["id"].integer()), {}};
   for (const auto& x : all.front()["addresses"].elements())
     found.addresses.emplace(x.string().value_or(""));
   return found;
@@ -226,7 +226,7 @@ listener_reading rollout_driver::read_listeners() {
 std::string rollout_driver::read_end() {
   json_answer answer(send("GET", "/v3/admin/cs/history/list", {{"pageSize", "500"}}));
   for (const auto& x : answer.root()["data"]["pageItems"].elements())
-    if (static_cast<std::uint64_t>(integer(x["rolloutId"])) == rollout_.id)
+    if (static_cast<std::uint64_t>(x["rolloutId"].integer()) == rollout_.id)
       return std::string(x["rolloutEnd"].string().value_or(""));
   return {};
 }
@@ -246,7 +246,7 @@ exit_status rollout_driver::start(const std::string& content, const fields& deta
   auto parameters = details;
   parameters.insert(parameters.end(), {{"content", content}, {"ifVersion", before.formal_version}});
   json_answer answer(send("POST", rollouts_path, std::move(parameters)));
-  rollout_.id = static_cast<std::uint64_t>(integer(answer.root()["id"]));
+  rollout_.id = static_cast<std::uint64_t>(answer.root()["id"].integer());
   return drive();
 }
 

@@ -47,7 +47,7 @@ std::string actor_summary(const json_value& x) {
   if (x["state"].string() == "restarting")
     return "restarting after: " + cell(x["lastFailure"]);
   auto text = cell(x["summary"]);
-  return integer(x["restarts"]) == 0 ? text : text + "; last failure: " + cell(x["lastFailure"]);
+  return x["restarts"].integer() == 0 ? text : text + "; last failure: " + cell(x["lastFailure"]);
 }
 
 std::string actor_title(const json_value& x) {
@@ -66,7 +66,7 @@ void restart_one_actor(call& c) {
           + ") restarted it as actor " + cell(actor["id"]) + ": "
           + with_visible_characters(cell(actor["summary"])) + ".\n";
   c.show(json,
-         text + "It has been restarted " + counted(integer(actor["restarts"]), "time") + ".\n");
+         text + "It has been restarted " + counted(actor["restarts"].integer(), "time") + ".\n");
 }
 
 /// No error, because a kind such as `service` may have no actors at the moment.

@@ -25,7 +25,7 @@ std::string change_text(const json_value& x) {
 
 std::string reason_text(const json_value& x) {
   std::string text(x["reason"].string().value_or(""));
-  if (auto until = integer(x["until"]); until != 0)
+  if (auto until = x["until"].integer(); until != 0)
     text += (text.empty() ? "until " : ", until ") + time_text(until);
   return text;
 }
@@ -39,7 +39,7 @@ void list_latest_changes(call& c) {
   text_table rows({"TIME", "BY", "WHAT", "NAME", "INSTANCE", "REASON"});
   text_table names({"NAME"});
   for (auto& x : answer.root()["changes"].elements()) {
-    rows.add({time_text(integer(x["at"])), cell(x["by"]), change_text(x), changed_name(x),
+    rows.add({time_text(x["at"].integer()), cell(x["by"]), change_text(x), changed_name(x),
               x["instance"].as_text(), reason_text(x)});
     names.add({changed_name(x)});
   }

@@ -15,10 +15,10 @@ void list_limits(call& c) {
   for (auto& x : answer.root()["limits"].elements()) {
     bool is_bytes = cell(x["name"]).starts_with("bytes");
     auto amount = [&](const json_value& number) {
-      return !number ? "-" : is_bytes ? bytes_text(integer(number)) : cell(number);
+      return !number ? "-" : is_bytes ? bytes_text(number.integer()) : cell(number);
     };
     auto largest = x["largest"];
-    rows.add({cell(x["name"]), amount(x["use"]), integer(x["max"]) > 0 ? amount(x["max"]) : "-",
+    rows.add({cell(x["name"]), amount(x["use"]), x["max"].integer() > 0 ? amount(x["max"]) : "-",
               amount(x["peak"]), cell(x["refused"]),
               largest ? cell(largest["who"]) + " (" + amount(largest["use"]) + ')' : "-",
               cell(x["key"])});

@@ -35,7 +35,7 @@ void print_problems(std::ostream& out, const json_value& problems) {
 
 text_table members_table(const json_value& members) {
   text_table rows({"NODE", "STATE", "LEADER", "VERSION", "BEHIND", "DIFFERS"});
-  auto span = [](const json_value& x) { return integer(x) > 0 ? span_text(integer(x)) : "-"; };
+  auto span = [](const json_value& x) { return x.integer() > 0 ? span_text(x.integer()) : "-"; };
   for (auto& x : members.elements())
     rows.add({cell(x["address"]), cell(x["state"]),
               x["leader"].boolean().value_or(false) ? "yes" : "", version_text(x), span(x["lagMs"]),
@@ -61,14 +61,14 @@ void show_status(call& c) {
   c.out << '\n';
   rows.print(c.out);
   c.out << '\n'
-        << counted(integer(x["services"]), "service") << ", "
-        << counted(integer(x["instances"]), "instance") << ", "
-        << counted(integer(x["grpcConnections"]), "gRPC connection") << " on this node, "
-        << bytes_text(integer(x["disk"]["freeBytes"])) << " free on the disk\n";
-  if (auto open = integer(x["openRollouts"]); open > 0)
+        << counted(x["services"].integer(), "service") << ", "
+        << counted(x["instances"].integer(), "instance") << ", "
+        << counted(x["grpcConnections"].integer(), "gRPC connection") << " on this node, "
+        << bytes_text(x["disk"]["freeBytes"].integer()) << " free on the disk\n";
+  if (auto open = x["openRollouts"].integer(); open > 0)
     c.out << counted(open, "open rollout") << ", see nacre rollouts list.\n";
   if (auto warm_up = x["warmUp"])
-    c.out << "Warming up for " << span_text(integer(warm_up["remainingMs"]))
+    c.out << "Warming up for " << span_text(warm_up["remainingMs"].integer())
           << " more, in case clients have to register again.\n";
 }
 

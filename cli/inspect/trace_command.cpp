@@ -23,12 +23,12 @@ std::string change_title(const json_value& x) {
   std::ostringstream out;
   if (x["instance"])
     out << cell(x["instance"]) << ' ';
-  if (auto count = integer(x["instances"]); count > 1)
+  if (auto count = x["instances"].integer(); count > 1)
     out << "and " << count - 1 << " more ";
   out << (cell(x["what"]) == "unchanged" ? "update without effect on instances" : cell(x["what"]));
   if (auto reason = x["reason"].string(); reason && reason != "request")
     out << " (" << *reason << ')';
-  auto ms = integer(x["atMicros"]) / 1'000;
+  auto ms = x["atMicros"].integer() / 1'000;
   out << " at " << time_text(ms) << '.' << std::setfill('0') << std::setw(3) << ms % 1'000;
   return with_visible_characters(out.str());
 }
@@ -47,9 +47,9 @@ std::string step_details(const json_value& x) {
   if (action == "started")
     return ", client " + cell(x["client"]);
   if (action == "loaded")
-    return ", " + counted(integer(x["records"]), "record") + " of all services from "
+    return ", " + counted(x["records"].integer(), "record") + " of all services from "
            + cell(x["peer"]);
-  return action == "pushed" ? ", " + counted(integer(x["subscribers"]), "subscriber") : "";
+  return action == "pushed" ? ", " + counted(x["subscribers"].integer(), "subscriber") : "";
 }
 
 std::string step_line(const json_value& x, std::size_t node_width) {
@@ -76,7 +76,7 @@ std::string delivery_text(const json_value& trace, bool with_times) {
   constexpr std::int64_t named_max = 10;
   auto unknown = unknown_nodes_text(trace);
   std::string noun = unknown.empty() ? "subscriber" : "known subscriber";
-  auto count = integer(trace["subscriberCount"]);
+  auto count = trace["subscriberCount"].integer();
   if (count == 0)
     return unknown + "No " + noun + "s.\n";
   std::int64_t late = 0;
@@ -170,7 +170,8 @@ void show_trace(call& c) {
                   ? "For earlier changes, use --last. "
                   : std::string();
   c.show(json, change_printer().news_in(trace) + extent + "The trace is complete since "
-                 + time_text(integer(trace["completeSince"])) + ".\n" + delivery_text(trace, true));
+                 + time_text(trace["completeSince"].integer()) + ".\n"
+                 + delivery_text(trace, true));
   warn_of_empty_list(trace);
 }
 

@@ -47,7 +47,7 @@ void warn_of_empty_list(const json_value& trace) {
 }
 
 std::string lateness(const json_value& x) {
-  auto ms = integer(x["lateMs"]);
+  auto ms = x["lateMs"].integer();
   return ms < 1'000 ? "for under 1 s" : "for " + span_text(ms);
 }
 

@@ -37,7 +37,7 @@ std::string values_of(const json_value& x) {
 std::string override_of(const json_value& x) {
   if (!x.is_object())
     return "-";
-  auto until = integer(x["until"]);
+  auto until = x["until"].integer();
   return values_of(x) + (until == 0 ? "" : ", until " + time_text(until));
 }
 
@@ -91,7 +91,7 @@ std::string author_of_event(const json_value& x) {
 text_table history_table(const json_value& answer) {
   text_table rows({"TIME", "SERVICE", "WHAT", "INSTANCE", "WHY", "BY"});
   for (auto& x : answer["history"].elements())
-    rows.add({time_text(integer(x["at"])), service_name(x), cell(x["what"]),
+    rows.add({time_text(x["at"].integer()), service_name(x), cell(x["what"]),
               addresses_of(x["instances"]), cell(x["why"]), author_of_event(x)});
   return rows;
 }

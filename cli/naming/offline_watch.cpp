@@ -16,7 +16,7 @@ namespace {
 std::map<std::string, std::int64_t> offline_in(const json_value& trace) {
   std::map<std::string, std::int64_t> all;
   for (auto& x : trace["offline"].elements())
-    all[cell(x["instance"])] = integer(x["setAt"]);
+    all[cell(x["instance"])] = x["setAt"].integer();
   return all;
 }
 
@@ -24,7 +24,7 @@ std::string why_unknown(const node_answer& x) {
   if (!x.problem.empty())
     return x.problem;
   auto listed = static_cast<std::int64_t>(x.answer["subscribers"].size());
-  return integer(x.answer["subscriberCount"]) > listed ? "too many subscribers" : "";
+  return x.answer["subscriberCount"].integer() > listed ? "too many subscribers" : "";
 }
 
 /// Without the field `lists`, the subscriber itself has the fields of its only list.
@@ -45,7 +45,7 @@ std::optional<std::chrono::milliseconds> time_left_if_down(const std::string& no
     for (auto& x : voter.answer["down"].elements())
       if (x["node"].string() == node) {
         ++votes;
-        left_ms = std::max(left_ms, integer(x["remainingMs"]));
+        left_ms = std::max(left_ms, x["remainingMs"].integer());
       }
   return votes * 2 > traces.size() ? std::optional(std::chrono::milliseconds(left_ms))
                                    : std::nullopt;
@@ -66,7 +66,7 @@ void offline_watch::expect(const std::vector<node_answer>& traces, time_point no
       moving_.expect_silent(node.node);
     for (auto& x : node.answer["subscribers"].elements()) {
       for (auto& list : lists_of(x))
-        application_of(x).expected[key_of(x, list)] = integer(list["revision"]);
+        application_of(x).expected[key_of(x, list)] = list["revision"].integer();
       note(node.node, x);
     }
   }
@@ -81,11 +81,11 @@ bool offline_watch::application::has_taken_list(const std::string& node,
   if (list["acknowledged"].boolean() == true)
     return true;
   if (subscriber["protocol"].string() != "UDP") // it needs no push if its list is unchanged
-    return expected.contains(id) && expected[id] == integer(list["revision"]);
+    return expected.contains(id) && expected[id] == list["revision"].integer();
   if (!acknowledges_pushes)
     return true;
   constexpr std::int64_t rounding_ms = 500;
-  auto at = integer(subscriber["confirmedAt"]);
+  auto at = subscriber["confirmedAt"].integer();
   auto& by_node = answered_at[id];
   return at > by_node.try_emplace(node, at).first->second + rounding_ms || by_node.size() > 1;
 }
@@ -100,7 +100,7 @@ void offline_watch::note(const std::string& node, const json_value& subscriber) 
     // The subscribers of a busy service are rarely current.
     bool was_given_list =
       has_override
-      && (list["current"].boolean() == true || integer(list["revision"]) >= applied_since_[node]);
+      && (list["current"].boolean() == true || list["revision"].integer() >= applied_since_[node]);
     if (was_given_list && x.has_taken_list(node, subscriber, list))
       x.confirmed.insert(id);
     if (x.confirmed.contains(id))
@@ -114,7 +114,7 @@ void offline_watch::note(const std::string& node, const json_value& subscriber) 
 std::string offline_watch::note_node(const node_answer& node, bool has_override, time_point now) {
   if (has_override)
     applied_since_.try_emplace(node.node,
-                               std::max<std::int64_t>(integer(node.answer["revision"]), 1));
+                               std::max<std::int64_t>(node.answer["revision"].integer(), 1));
   else
     applied_since_.erase(node.node);
   auto why = why_unknown(node);
@@ -161,7 +161,7 @@ std::vector<std::string> offline_watch::missing(const std::vector<node_answer>& 
     bool has_override = std::ranges::all_of(instances, [&](auto& x) {
       return wanted.contains(x) && applied.contains(x) && applied[x] == wanted[x];
     });
-    bool has_loaded = integer(node.answer["commit"]) > 0;
+    bool has_loaded = node.answer["commit"].integer() > 0;
     has_ended_ = has_ended_ && has_loaded
                  && !std::ranges::all_of(instances, [&](auto& x) { return applied.contains(x); });
     if (auto line = note_node(node, has_override, now); !line.empty())

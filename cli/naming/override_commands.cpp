@@ -55,7 +55,7 @@ target target_of(const call& c, bool has_value) {
 std::int64_t removed_end(const json_value& answer) {
   std::int64_t latest = 0;
   for (auto& x : answer["services"].elements())
-    latest = std::max(latest, integer(x["removedEnd"]));
+    latest = std::max(latest, x["removedEnd"].integer());
   return latest;
 }
 
@@ -63,14 +63,14 @@ std::int64_t removed_end(const json_value& answer) {
 /// for each changed service.
 std::string summary_of(const json_value& answer) {
   std::ostringstream out;
-  if (auto until = integer(answer["until"]); until != 0) {
-    auto lasts = integer(answer["lastsMs"]);
+  if (auto until = answer["until"].integer(); until != 0) {
+    auto lasts = answer["lastsMs"].integer();
     out << "This override expires" << (lasts == 0 ? "" : " in " + span_text(lasts) + ',') << " at "
         << time_text(until) << ".\n";
   }
   for (auto& x : answer["services"].elements()) {
-    out << printable(service_name(x)) << ": " << integer(x["availableAfter"])
-        << " available (before: " << integer(x["availableBefore"]) << ")";
+    out << printable(service_name(x)) << ": " << x["availableAfter"].integer()
+        << " available (before: " << x["availableBefore"].integer() << ")";
     if (x["reachesProtection"].boolean().value_or(false))
       out << "; so few are healthy that consumers also get the unhealthy ones";
     out << '\n';
@@ -207,7 +207,7 @@ void list_overrides(call& c) {
       continue;
     for (auto& part : x["parts"].elements())
       rows.add({cell(x["instance"]), service_name(x), cell(part["part"]),
-                part["weight"] ? cell(part["weight"]) : "-", time_text(integer(part["until"])),
+                part["weight"] ? cell(part["weight"]) : "-", time_text(part["until"].integer()),
                 cell(part["setBy"]), cell(part["reason"])});
   }
   if (rows.size() == 0)

@@ -27,7 +27,7 @@ std::set<std::string> emptied_since(const std::map<std::string, json_value>& exp
     // Once no instance is usable, unhealthy ones count as available.
     for (auto* count : {"availableAfter", "usableAfter"})
       if (auto known = expected.find(name);
-          known != expected.end() && integer(known->second[count]) > 0 && integer(x[count]) == 0)
+          known != expected.end() && known->second[count].integer() > 0 && x[count].integer() == 0)
         emptied.insert(name);
   return emptied;
 }
@@ -93,7 +93,7 @@ void confirm_emptied_services(const json_value& preview) {
   constexpr std::size_t named_max = 10;
   std::vector<std::string> emptied;
   for (auto& x : preview["services"].elements())
-    if (integer(x["availableBefore"]) > 0 && integer(x["availableAfter"]) == 0)
+    if (x["availableBefore"].integer() > 0 && x["availableAfter"].integer() == 0)
       emptied.push_back(printable(service_name(x)));
   auto names = join_first(named_max, emptied, ", ");
   if (emptied.size() > named_max)
@@ -168,7 +168,7 @@ override_failure override_guard::undo(const std::set<std::string>& urgent) {
   }
   bool was_unused = std::ranges::any_of(services, [&](auto& x) {
     return urgent.contains(service_name(x))
-           && integer(x["availableBefore"]) == integer(x["availableAfter"]);
+           && x["availableBefore"].integer() == x["availableAfter"].integer();
   });
   return loss_in(urgent, "undone",
                  was_unused ? "the instance got no calls before this command either, and stays so"

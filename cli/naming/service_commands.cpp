@@ -25,17 +25,17 @@ void list_services(call& c) {
     throw failure("--unhealthy doesn't work with -o json, which has all services",
                   exit_status::wrong_usage);
   text_table rows({"SERVICE", "CLUSTERS", "INSTANCES", "HEALTHY"});
-  auto json =
-    read_pages(c.node(), "/v3/admin/ns/service/list",
-               {{"namespaceId", c.namespace_id()},
-                {"serviceNameParam", c["TEXT"]},
-                {"groupNameParam", c["--group"]}},
-               [&](const json_value& x) {
-                 if (only_unhealthy && integer(x["ipCount"]) == integer(x["healthyInstanceCount"]))
-                   return;
-                 rows.add({grouped_name(x["groupName"], x["name"]), cell(x["clusterCount"]),
-                           cell(x["ipCount"]), cell(x["healthyInstanceCount"])});
-               });
+  auto json = read_pages(
+    c.node(), "/v3/admin/ns/service/list",
+    {{"namespaceId", c.namespace_id()},
+     {"serviceNameParam", c["TEXT"]},
+     {"groupNameParam", c["--group"]}},
+    [&](const json_value& x) {
+      if (only_unhealthy && x["ipCount"].integer() == x["healthyInstanceCount"].integer())
+        return;
+      rows.add({grouped_name(x["groupName"], x["name"]), cell(x["clusterCount"]),
+                cell(x["ipCount"]), cell(x["healthyInstanceCount"])});
+    });
   if (rows.size() == 0)
     c.require_namespace();
   c.show(json, rows);

@@ -18,7 +18,7 @@ void print_standby_finding(std::ostream& out, const json_value& x) {
       << (items.empty() ? "\n" : ":\n");
   for (auto& one : items)
     out << "      " << with_visible_characters(cell(one)) << '\n';
-  if (auto rest = integer(x["count"]) - std::ssize(items); rest > 0)
+  if (auto rest = x["count"].integer() - std::ssize(items); rest > 0)
     out << "      and " << rest << " more\n";
   out << "    remedy: " << with_visible_characters(cell(x["remedy"])) << '\n';
 }

@@ -52,25 +52,25 @@ std::string evacuation_effect(const std::string& site, const json_value& x) {
   auto name = is_here ? "this site" : printable(site);
   auto there = is_here ? "here" : "at " + name;
   std::ostringstream out;
-  out << "Callers will avoid " << name << " for " << counted(integer(x["moving"]), "service")
+  out << "Callers will avoid " << name << " for " << counted(x["moving"].integer(), "service")
       << ".\n";
   std::vector<std::string> names;
   for (auto& one : x["staying"]["services"].elements())
     names.push_back(service_name(one));
-  if (auto count = integer(x["staying"]["count"]); count > 0)
+  if (auto count = x["staying"]["count"].integer(); count > 0)
     out << "For " << count << ", no other site can be used, so calls stay " << there << ": "
         << some_names(names, count) << ".\n";
   names.clear();
   for (auto& one : x["keepingClusters"]["services"].elements())
     names.push_back(service_name(one));
-  if (auto count = integer(x["keepingClusters"]["count"]); count > 0)
+  if (auto count = x["keepingClusters"]["count"].integer(); count > 0)
     out << "For " << count << ", the other sites lack a cluster name, so its instances " << there
         << " still get calls: " << some_names(names, count) << ".\n";
   names.clear();
   for (auto& one : x["shrinking"]["services"].elements())
     names.push_back(service_name(one) + " (" + cell(one["instances"]) + ' ' + there + ", "
                     + cell(one["instancesElsewhere"]) + " elsewhere)");
-  if (auto count = integer(x["shrinking"]["count"]); count > 0)
+  if (auto count = x["shrinking"]["count"].integer(); count > 0)
     out << "For " << count << ", the other sites have fewer instances: " << some_names(names, count)
         << ".\n";
   return out.str();

@@ -156,7 +156,7 @@ private:
       throw failure("another command has changed the home of "
                     + printable(c_.namespace_id() + '/' + cell(group["groupName"]))
                     + ", see nacre sites");
-    if (integer(group["lost"]["count"]) == 0)
+    if (group["lost"]["count"].integer() == 0)
       return group["isReady"].boolean() != false;
     // Without --drop-changes, the report has a refusal.
     set_home(group, {{"keepsChanges", "false"}});
@@ -227,8 +227,8 @@ private:
         problem = with_visible_characters(cell(x["problem"]));
         return std::nullopt;
       }
-      left += 1 + integer(x["onlyThere"]["count"]) + integer(x["different"]["count"])
-              + integer(x["onlyHere"]["count"]);
+      left += 1 + x["onlyThere"]["count"].integer() + x["different"]["count"].integer()
+              + x["onlyHere"]["count"].integer();
     }
     return left;
   }

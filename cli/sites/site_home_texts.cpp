@@ -40,7 +40,7 @@ home_report::home_report(std::string text, std::string subject)
 std::int64_t home_report::count(std::string_view list) const {
   std::int64_t sum = 0;
   for (auto& x : groups)
-    sum += integer(x[list]["count"]);
+    sum += x[list]["count"].integer();
   return sum;
 }
 
@@ -69,7 +69,7 @@ std::string home_report::effect_of_mirror() const {
   std::string warnings;
   for (auto& x : groups) {
     auto name = x["groupName"].string() ? cell(x["groupName"]) : subject_;
-    configs += integer(x["configurations"]);
+    configs += x["configurations"].integer();
     if (x["isHome"].boolean() != true)
       mirrors.push_back(name);
     if (x["exists"].boolean() == false && x["needsOwnRequest"].boolean() == true)

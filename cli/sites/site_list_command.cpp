@@ -29,10 +29,10 @@ text_table followed_table(const json_value& sites) {
   for (auto& x : sites.elements()) {
     std::int64_t left_out = 0;
     for (auto& [reason, count] : x["leftOut"].members())
-      left_out += integer(count);
-    rows.add({cell(x["name"]), cell(x["state"]), age_text(integer(x["ageMs"])), cell(x["services"]),
-              cell(x["instances"]), std::to_string(left_out),
-              counted(integer(x["usedBy"]), "service"), copy_problem(x)});
+      left_out += count.integer();
+    rows.add({cell(x["name"]), cell(x["state"]), age_text(x["ageMs"].integer()),
+              cell(x["services"]), cell(x["instances"]), std::to_string(left_out),
+              counted(x["usedBy"].integer(), "service"), copy_problem(x)});
   }
   return rows;
 }
@@ -50,7 +50,7 @@ text_table site_settings_table(const json_value& sites) {
 text_table mirrors_table(const json_value& mirrors) {
   text_table rows({"GROUP", "HOME", "STATE", "AGE", "CONFIGURATIONS", "DIFFERENT", "PROBLEM"});
   for (auto& x : mirrors.elements())
-    rows.add({cell(x["name"]), cell(x["home"]), cell(x["state"]), age_text(integer(x["ageMs"])),
+    rows.add({cell(x["name"]), cell(x["home"]), cell(x["state"]), age_text(x["ageMs"].integer()),
               cell(x["configurations"]), cell(x["different"]), copy_problem(x)});
   return rows;
 }
@@ -70,7 +70,7 @@ void print_evacuation(std::ostream& out, const std::string& site, const json_val
     return;
   auto reason = cell(x["reason"]);
   out << '\n'
-      << site << " was evacuated at " << time_text(integer(x["since"])) << " by "
+      << site << " was evacuated at " << time_text(x["since"].integer()) << " by "
       << printable(cell(x["by"])) << (reason.empty() ? "" : ": ") << with_visible_characters(reason)
       << '\n';
 }

@@ -102,16 +102,16 @@ void describe_site(std::ostream& out, const std::string& site, const json_value&
     return;
   }
   out << site << " has " << (x["complete"].boolean() == true ? "" : "more than ")
-      << counted(integer(x["services"]), "service") << " with "
-      << counted(integer(x["instances"]), "instance");
+      << counted(x["services"].integer(), "service") << " with "
+      << counted(x["instances"].integer(), "instance");
   auto are = [](std::int64_t count) { return count == 1 ? " is" : " are"; };
-  if (auto count = integer(x["outsideNetworks"]); count > 0)
+  if (auto count = x["outsideNetworks"].integer(); count > 0)
     out << "; " << count << are(count) << " outside of " << printable(cell(x["networks"])) << " and"
         << are(count) << " left out";
-  if (auto count = integer(x["invalid"]); count > 0)
+  if (auto count = x["invalid"].integer(); count > 0)
     out << "; " << count << are(count) << " invalid here and" << are(count) << " left out";
   out << ".\n";
-  if (auto count = integer(x["servicesWithoutOwnInstances"]); count > 0)
+  if (auto count = x["servicesWithoutOwnInstances"].integer(); count > 0)
     out << "Callers will get instances of " << site << " for " << counted(count, "service")
         << (count == 1 ? " that has" : " that have") << " none here.\n";
 }
@@ -134,7 +134,7 @@ void add_site(call& c) {
   if (!c.has("--force")) {
     json_answer preview(c.node().send("POST", std::string(sites_path) + "/preview", parameters));
     describe_site(text, site, preview.root());
-    confirm_loss(c, integer(preview.root()["servicesLosingInstances"]));
+    confirm_loss(c, preview.root()["servicesLosingInstances"].integer());
   }
   auto json = c.node().send("POST", sites_path, parameters);
   c.show(json, text.str() + "This site follows " + site + ". See: nacre sites\n");
@@ -144,7 +144,7 @@ void remove_site(call& c) {
   json_answer document(c.node().get(sites_path));
   for (auto& x : document.root()["sites"].elements())
     if (cell(x["name"]) == c["SITE"])
-      confirm_loss(c, integer(x["usedBy"]));
+      confirm_loss(c, x["usedBy"].integer());
   auto json = c.node().send("DELETE", sites_path, {{"name", c["SITE"]}});
   c.show(json, "site removed: " + printable(c["SITE"]) + '\n');
 }

@@ -20,8 +20,8 @@ std::string min_text(const json_value& sites) {
 }
 
 void explain_used(std::ostream& out, const json_value& sites) {
-  auto usable = integer(sites["usableHere"]);
-  auto here = integer(sites["listedHere"]);
+  auto usable = sites["usableHere"].integer();
+  auto here = sites["listedHere"].integer();
   std::string others;
   for (auto& x : sites["others"].elements())
     if (is_true(x["used"]))
@@ -32,7 +32,7 @@ void explain_used(std::ostream& out, const json_value& sites) {
     out << ".\n";
   else if (is_true(sites["evacuated"]))
     out << ": this site is evacuated.\n";
-  else if (usable < integer(sites["needed"]))
+  else if (usable < sites["needed"].integer())
     out << ": " << usable << " is less than " << min_text(sites) << ".\n";
   else
     out << ".\n";
@@ -45,8 +45,8 @@ void explain_used(std::ostream& out, const json_value& sites) {
 
 std::string why_unused(const json_value& sites, const json_value& site) {
   constexpr std::int64_t stale_ms = 20'000;
-  auto age = integer(site["ageMs"]);
-  if (integer(sites["needed"]) == 0)
+  auto age = site["ageMs"].integer();
+  if (sites["needed"].integer() == 0)
     return "min is 0";
   if (cell(site["state"]) == "stale")
     return age > stale_ms ? "nothing has arrived from there for " + span_text(age)
@@ -64,7 +64,7 @@ void explain_left_out(std::ostream& out, const json_value& site) {
     {"withoutDubboMetadata", "Dubbo's metadata has not arrived yet"},
     {"knownAddress", "this site or an earlier one has the same address"}};
   for (auto [key, reason] : reasons)
-    if (auto count = integer(site["leftOut"][key]); count > 0)
+    if (auto count = site["leftOut"][key].integer(); count > 0)
       out << counted(count, "instance") << " of " << printable(cell(site["name"]))
           << (count == 1 ? " is" : " are") << " left out: " << reason << ".\n";
 }
@@ -91,7 +91,7 @@ void explain_sites(std::ostream& out, const json_value& sites) {
   explain_used(out, sites);
   for (auto& x : sites["others"].elements()) {
     auto name = printable(cell(x["name"]));
-    if (auto count = integer(x["usable"]); count > 0 && !is_true(x["used"]))
+    if (auto count = x["usable"].integer(); count > 0 && !is_true(x["used"]))
       out << (count == 1 ? "The instance" : "The " + counted(count, "instance")) << " of " << name
           << (count == 1 ? " is" : " are") << " not used: " << why_unused(sites, x) << ".\n";
     else if (is_true(x["keptForClusters"]))

@@ -41,8 +41,8 @@ std::optional<resource> resource_in_nacos(resource_kind kind, const json_value& 
          .state = *state,
          .author = one[is_prompt ? "srcUser" : "author"].as_text(),
          .message = one["commitMsg"].as_text(),
-         .created_ms = integer(one[is_prompt ? "gmtModified" : "createTime"]),
-         .updated_ms = integer(one[is_prompt ? "gmtModified" : "updateTime"]),
+         .created_ms = one[is_prompt ? "gmtModified" : "createTime"].integer(),
+         .updated_ms = one[is_prompt ? "gmtModified" : "updateTime"].integer(),
          .approver = one["approvedBy"].as_text()});
     else if (left_out)
       left_out->emplace(one["version"].as_text(), state_in_nacos(one));

@@ -188,17 +188,17 @@ std::optional<resource> resource_in(const json_value& json) {
       || json["versions"].size() > resource_versions_max)
     return std::nullopt;
   resource x{json["name"].as_text(), json["description"].as_text(), json["bizTags"].as_text(),
-             json["enable"].boolean() != false, integer(json["updateTime"])};
+             json["enable"].boolean() != false, json["updateTime"].integer()};
   x.is_copy = json["copy"].boolean() == true;
   auto request = json["request"];
-  x.request = {request["what"].as_text(), signature_in(request), integer(request["until"])};
+  x.request = {request["what"].as_text(), signature_in(request), request["until"].integer()};
   for (auto& one : json["versions"].elements()) {
     auto version = one["version"].as_text();
     auto state = version_state_in(one["status"].as_text());
     if (state && is_version(version) && !x.find(version))
       x.versions.push_back({version, *state, one["author"].as_text(), one["commitMsg"].as_text(),
-                            one["description"].as_text(), integer(one["createTime"]),
-                            integer(one["updateTime"]), one["md5"].as_text(), signature_in(one),
+                            one["description"].as_text(), one["createTime"].integer(),
+                            one["updateTime"].integer(), one["md5"].as_text(), signature_in(one),
                             one["approvedBy"].as_text()});
   }
   for (auto& [label, version] : json["labels"].members())

@@ -101,9 +101,4 @@ struct json_answer : json_document {
     : json_document(text, json_numbers::converted, SIZE_MAX) {}
 };
 
-/// Returns 0 if `x` is no number.
-inline std::int64_t integer(const json_value& x) {
-  return static_cast<std::int64_t>(x.number().value_or(0));
-}
-
 } // namespace nacre

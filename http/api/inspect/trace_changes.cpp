@@ -21,7 +21,7 @@ step_list read_steps(const std::vector<peer_answer>& traces) {
       if (x["version"])
         id.append(text("version")).append(text("state")).append(text("client"));
       all.push_back({x, trace.node, text("action"), text("peer"), text("client"), std::move(id),
-                     integer(x["atMicros"]), integer(x["list"]), all.size()});
+                     x["atMicros"].integer(), x["list"].integer(), all.size()});
     }
   return all;
 }

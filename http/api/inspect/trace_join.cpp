@@ -22,7 +22,7 @@ void copy_field(json_writer& out, std::string_view key, const json_value& x) {
   else if (auto flag = x.boolean())
     out.field(key, *flag);
   else if (x.number())
-    out.field(key, integer(x));
+    out.field(key, x.integer());
   else if (x.is_null())
     out.null_field(key);
 }
@@ -43,8 +43,8 @@ std::string why_no_trace(const node_answer& x) {
 std::int64_t settled_commit(const json_value& trace) {
   std::int64_t latest = 0;
   for (auto& x : trace["steps"].elements())
-    if (integer(x["atMicros"]) / 1'000 + spreads_within_ms < integer(trace["at"]))
-      latest = std::max(latest, integer(x["commit"]));
+    if (x["atMicros"].integer() / 1'000 + spreads_within_ms < trace["at"].integer())
+      latest = std::max(latest, x["commit"].integer());
   return latest;
 }
 
@@ -55,11 +55,11 @@ std::optional<std::int64_t> settled_digest(const std::vector<json_value>& traces
   for (auto& x : traces) {
     if (!x["digest"])
       continue;
-    if (integer(x["changedAt"]) + spreads_within_ms > integer(x["commonTime"]))
+    if (x["changedAt"].integer() + spreads_within_ms > x["commonTime"].integer())
       return std::nullopt;
-    auto& [count, changed_at] = votes[integer(x["digest"])];
+    auto& [count, changed_at] = votes[x["digest"].integer()];
     ++count;
-    changed_at = std::max(changed_at, integer(x["changedAt"]));
+    changed_at = std::max(changed_at, x["changedAt"].integer());
   }
   auto best = std::ranges::max_element(votes, {}, [](auto& x) { return x.second; });
   return best == votes.end() ? std::nullopt : std::optional(best->first);
@@ -85,9 +85,9 @@ std::vector<peer_answer> write_nodes(json_writer& out, const std::vector<node_an
     out.begin_object().field("node", node);
     if (!why.empty())
       out.field("unknown", why);
-    else if (integer(trace["commit"]) < commit)
+    else if (trace["commit"].integer() < commit)
       out.field("unknown", "it has not applied a committed change");
-    else if (digest && trace["digest"] && integer(trace["digest"]) != digest)
+    else if (digest && trace["digest"] && trace["digest"].integer() != digest)
       out.field("unknown", "its instances differ from those of other nodes");
     else
       traces.push_back({node, trace});
@@ -127,7 +127,7 @@ void write_joined_subscribers(json_writer& out, const std::vector<peer_answer>& 
   std::map<std::string_view, std::size_t> polling;
   std::int64_t count = 0;
   for (auto& [node, trace] : traces) {
-    count += integer(trace["subscriberCount"]);
+    count += trace["subscriberCount"].integer();
     for (auto& x : trace["subscribers"].elements()) {
       auto place =
         x["protocol"].string() == "UDP"
@@ -165,7 +165,7 @@ std::string join_traces(const service_key& service, const std::vector<node_answe
   std::int64_t complete_since = 0;
   for (auto& x : traces) {
     exists = exists || x.json["exists"].boolean() == true;
-    complete_since = std::max(complete_since, integer(x.json["completeSince"]));
+    complete_since = std::max(complete_since, x.json["completeSince"].integer());
   }
   out.field("exists", exists).field("completeSince", complete_since);
   out.key("changes").begin_array();

@@ -19,7 +19,7 @@ public:
     for (auto& peer : peers)
       for (auto& x : peer.json[list].elements()) {
         auto text = [&](std::string_view key) { return std::string(x[key].string().value_or("")); };
-        milliseconds age(integer(x["ageMs"]));
+        milliseconds age(x["ageMs"].integer());
         copy_age one{.name = {}, .age = age, .problem = text("problem")};
         one.read_state(text("state"));
         all_[text("name")].emplace_back(peer.node, std::move(one));
