@@ -35,8 +35,6 @@ fs::path home_folder() {
   return user ? user->pw_dir : "/";
 }
 
-std::string text_of(const json_value& x) { return std::string(x.string().value_or("")); }
-
 } // namespace
 
 const context& contexts::find(const std::string& name) const {
@@ -61,12 +59,12 @@ contexts load_contexts(const fs::path& file) {
   json_document text(std::string(std::istreambuf_iterator<char>(in), {}));
   if (!in || !text.root().is_object())
     throw failure(file.string() + " can't be read, or is not valid JSON");
-  if (auto current = text_of(text.root()["current"]); !current.empty())
+  if (auto current = text.root()["current"].text(); !current.empty())
     result.current = current;
   for (auto& x : text.root()["contexts"].elements())
-    result.all.push_back({text_of(x["name"]), text_of(x["server"]), text_of(x["user"]),
-                          text_of(x["password"]), text_of(x["caFile"]), text_of(x["certFile"]),
-                          text_of(x["keyFile"])});
+    result.all.push_back({x["name"].text(), x["server"].text(), x["user"].text(),
+                          x["password"].text(), x["caFile"].text(), x["certFile"].text(),
+                          x["keyFile"].text()});
   return result;
 }
 

@@ -201,7 +201,7 @@ void oidc_keeper_state::on(code_answered& msg) {
                         "the provider sent no ID token: "
                           + reason_of_provider(tokens.root(), context->options.access.oidc));
   check_login_tokens({std::string(*id_token), login.attempt.nonce(), std::move(login.answer),
-                      std::string(tokens.root()["access_token"].string().value_or(""))},
+                      tokens.root()["access_token"].text()},
                      false);
 }
 

@@ -20,7 +20,7 @@ std::string md5_in_nacre(call& c, const call::group_and_name& key) {
     json_answer document(c.node().get(
       "/v3/admin/cs/config",
       {{"namespaceId", c.namespace_id()}, {"groupName", key.group}, {"dataId", key.name}}));
-    return std::string(document.root()["data"]["md5"].string().value_or(""));
+    return document.root()["data"]["md5"].text();
   } catch (const failure& x) {
     if (x.status() != exit_status::not_found)
       throw;

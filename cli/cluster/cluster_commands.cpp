@@ -14,9 +14,7 @@ namespace nacre::cli {
 
 namespace {
 
-std::string peer_problem(const json_value& member) {
-  return std::string(member["peer"]["linkFailure"].string().value_or(""));
-}
+std::string peer_problem(const json_value& member) { return member["peer"]["linkFailure"].text(); }
 
 /// @param answer of a path about the cluster
 void require_cluster(call& c, const json_value& answer) {

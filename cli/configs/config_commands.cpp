@@ -87,7 +87,7 @@ void get_config(call& c) {
 std::optional<std::string> type_to_keep(call& c, std::string& seen) {
   try {
     json_answer stored(require_current_config(c));
-    return std::string(stored.root()["data"]["type"].string().value_or(""));
+    return stored.root()["data"]["type"].text();
   } catch (const not_permitted&) {
     // This user may only write. A new configuration still needs the type of its extension.
     return type_by_name(c["CONFIG"]) == "text" ? std::optional<std::string>("") : std::nullopt;
@@ -198,7 +198,7 @@ past_change find_change(call& c) {
   std::optional<past_change> found;
   read_pages(c.node(), "/v3/admin/cs/history/list", config_of(c), [&](const json_value& x) {
     if (cell(x["id"]) == c["CHANGE"])
-      found = {operation_of(x), std::string(x["grayName"].string().value_or(""))};
+      found = {operation_of(x), x["grayName"].text()};
   });
   if (!found)
     throw failure(printable(c["CONFIG"]) + " has no change " + in_quotes(c["CHANGE"])

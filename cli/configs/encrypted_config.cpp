@@ -17,7 +17,7 @@ std::string refuse_to_replace_encrypted(call& c) {
   try {
     json_answer stored(c.node().get("/v3/admin/cs/config", key));
     if (stored.root()["data"]["encryptedDataKey"].string().value_or("").empty())
-      return std::string(stored.root()["data"]["version"].string().value_or(""));
+      return stored.root()["data"]["version"].text();
   } catch (const not_permitted& x) {
     state = " may be encrypted (" + std::string(x.what()) + ')';
   } catch (const failure& x) {

@@ -227,7 +227,7 @@ std::string rollout_driver::read_end() {
   json_answer answer(send("GET", "/v3/admin/cs/history/list", {{"pageSize", "500"}}));
   for (const auto& x : answer.root()["data"]["pageItems"].elements())
     if (static_cast<std::uint64_t>(x["rolloutId"].integer()) == rollout_.id)
-      return std::string(x["rolloutEnd"].string().value_or(""));
+      return x["rolloutEnd"].text();
   return {};
 }
 

@@ -17,14 +17,14 @@ std::string changed_name(const json_value& x) {
 
 /// `published`, or `published (beta)` for a version that only some clients get.
 std::string change_text(const json_value& x) {
-  std::string gray(x["gray"].string().value_or(""));
+  auto gray = x["gray"].text();
   if (gray == rollout_name)
     return cell(x["what"]) == "removed" ? "rollout ended" : "rollout started";
   return cell(x["what"]) + (gray.empty() ? "" : " (" + gray + ')');
 }
 
 std::string reason_text(const json_value& x) {
-  std::string text(x["reason"].string().value_or(""));
+  auto text = x["reason"].text();
   if (auto until = x["until"].integer(); until != 0)
     text += (text.empty() ? "until " : ", until ") + time_text(until);
   return text;

@@ -20,7 +20,7 @@ std::string health_text(bool is_healthy, std::size_t problems) {
 
 /// As in `0.3.0+2a0ce84c1b2f`. A build from an archive has no commit.
 std::string version_text(const json_value& member) {
-  std::string commit(member["commit"].string().value_or(""));
+  auto commit = member["commit"].text();
   return cell(member["version"]) + (commit.empty() ? "" : "+" + commit);
 }
 

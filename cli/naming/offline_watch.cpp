@@ -33,7 +33,7 @@ std::vector<json_value> lists_of(const json_value& subscriber) {
 }
 
 std::pair<std::string, std::string> key_of(const json_value& subscriber, const json_value& list) {
-  return {cell(subscriber["client"]), std::string(list["clusters"].string().value_or(""))};
+  return {cell(subscriber["client"]), list["clusters"].text()};
 }
 
 /// If most nodes call this one `DOWN`: how much longer its clients may need to move.

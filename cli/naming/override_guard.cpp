@@ -43,8 +43,8 @@ std::vector<fields> undo_steps(const std::vector<json_value>& services) {
   std::vector<fields> steps;
   for (auto& service : services)
     for (auto& step : service["undo"].elements()) {
-      steps.push_back({{"namespaceId", cell(service["namespaceId"])},
-                       {"service", std::string(service["service"].string().value_or(""))}});
+      steps.push_back(
+        {{"namespaceId", cell(service["namespaceId"])}, {"service", service["service"].text()}});
       for (auto& [key, value] : step.members())
         steps.back().emplace_back(key, value.as_text());
     }

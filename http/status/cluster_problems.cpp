@@ -22,7 +22,7 @@ bool covers(const problem& a, const problem& b) {
 }
 
 problem problem_in(const json_value& x, const std::string& reporter) {
-  auto text = [&](std::string_view key) { return std::string(x[key].string().value_or("")); };
+  auto text = [&](std::string_view key) { return x[key].text(); };
   problem found{text("name"), text("severity") == "error", text("node"), text("what"),
                 text("remedy")};
   if (!found.node.empty() && found.node != reporter)

@@ -60,8 +60,7 @@ void changed_services::take(const std::string& body) {
   auto all = document.root().elements();
   std::size_t news = 0;
   for (auto& x : all) {
-    auto name = std::string(x["groupName"].string().value_or("")) + "@@"
-                + std::string(x["serviceName"].string().value_or(""));
+    auto name = x["groupName"].text() + "@@" + x["serviceName"].text();
     std::uint64_t hash = 1;
     for (auto& [cluster, content] : x["clusterMap"].members())
       for (auto& host : content["hosts"].elements())

@@ -203,7 +203,7 @@ private:
   void follow(const std::string& body) {
     json_answer document(body);
     auto x = document.root();
-    auto text = [&](const char* name) { return std::string(x[name].string().value_or("")); };
+    auto text = [&](const char* name) { return x[name].text(); };
     auto service = text("groupName") + "@@" + text("serviceName");
     if (x["subscribe"].boolean() == false)
       return (void)followed_.erase(service);

@@ -25,8 +25,8 @@ std::optional<token_claims> read_claims(std::string_view json) {
   return token_claims{std::string(*user),
                       *expires,
                       time_claim(document.root()["iat"]),
-                      std::string(document.root()["mark"].string().value_or("")),
-                      std::string(document.root()["grp"].string().value_or("")),
+                      document.root()["mark"].text(),
+                      document.root()["grp"].text(),
                       time_claim(document.root()["pwt"])};
 }
 

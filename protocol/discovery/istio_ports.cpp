@@ -37,7 +37,7 @@ std::string declared_protocol_of(const service_target& x) {
     json_document document(endpoints);
     for (auto& one : document.root().elements())
       if (one["port"].number() == x.port)
-        return std::string(one["protocol"].string().value_or(""));
+        return one["protocol"].text();
   }
   if (value_of(x, "preserved.register.source") == "SPRING_CLOUD")
     return value_of(x, "secure") == "true" ? "https" : "http";

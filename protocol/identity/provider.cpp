@@ -23,7 +23,7 @@ std::expected<provider_endpoints, std::string>
 read_discovery(std::string_view json, std::string_view issuer, bool allows_http) {
   json_document document(json);
   auto root = document.root();
-  auto text = [&](std::string_view name) { return std::string(root[name].string().value_or("")); };
+  auto text = [&](std::string_view name) { return root[name].text(); };
   if (!same_issuer(text("issuer"), issuer))
     return std::unexpected("the discovery document names the issuer '"
                            + shortened(text("issuer"), 200) + "'");

@@ -53,7 +53,7 @@ void write_all_but_configs(json_writer& out, const import_set& x) {
 std::string imported_text(const json_value& x, std::string_view name) {
   if (x && !x.string())
     throw import_error(std::string(name) + " must be a string");
-  return std::string(x.string().value_or(""));
+  return x.text();
 }
 
 std::string imported_field(const json_value& object, std::string_view name) {

@@ -144,7 +144,7 @@ std::expected<configs::publish, std::string> read_version(const json_value& x,
                                                           const param_check& checks,
                                                           std::size_t content_bytes_max) {
   constexpr std::size_t details_bytes_max = std::size_t{256} * 1024;
-  auto text = [&](std::string_view name) { return std::string(x[name].string().value_or("")); };
+  auto text = [&](std::string_view name) { return x[name].text(); };
   auto content = from_base64(x["contentBase64"].string().value_or("?"));
   if (!content)
     return std::unexpected("its content is not Base64");

@@ -94,12 +94,8 @@ private:
                            const json_value& answer, const json_value& part) {
     if (auto problem = problem_of_group(part); !problem.empty())
       return {"can't read from " + site_.name + ": " + problem};
-    group_comparison x{{},
-                       std::string(answer["store"].string().value_or("")),
-                       other_role(part),
-                       ours.digest,
-                       ours.hashes.size(),
-                       ours.hashes.size()};
+    group_comparison x{{},          answer["store"].text(), other_role(part),
+                       ours.digest, ours.hashes.size(),     ours.hashes.size()};
     auto theirs = read_listing(part);
     if (!theirs)
       return x;

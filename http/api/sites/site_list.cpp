@@ -18,7 +18,7 @@ public:
   peer_ages(const std::vector<peer_answer>& peers, std::string_view list) {
     for (auto& peer : peers)
       for (auto& x : peer.json[list].elements()) {
-        auto text = [&](std::string_view key) { return std::string(x[key].string().value_or("")); };
+        auto text = [&](std::string_view key) { return x[key].text(); };
         milliseconds age(x["ageMs"].integer());
         copy_age one{.name = {}, .age = age, .problem = text("problem")};
         one.read_state(text("state"));

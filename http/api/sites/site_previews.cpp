@@ -41,9 +41,8 @@ private:
     std::map<std::string, std::string> server_by_store;
     for (std::size_t i = 0; i < all.size(); ++i)
       if (all[i].ok())
-        server_by_store.try_emplace(
-          std::string(json_answer(all[i].text).root()["store"].string().value_or("")),
-          site_.servers[i]);
+        server_by_store.try_emplace(json_answer(all[i].text).root()["store"].text(),
+                                    site_.servers[i]);
       else
         warnings_.push_back(all[i].text
                             + ". Check this address: nacre can't verify that it belongs to "
