@@ -9,9 +9,9 @@ namespace nacre::cli {
 namespace {
 
 std::string user_text(const json_value& me) {
-  bool is_admin = me["admin"].boolean().value_or(false);
+  bool is_admin = me["admin"].boolean() == true;
   auto user = me["user"].string();
-  if (!me["authentication"].boolean().value_or(false))
+  if (me["authentication"].boolean() != true)
     return "Authentication is disabled, so everyone has full access.\n";
   if (!user)
     return me["hasAdmin"].boolean().value_or(true)

@@ -36,7 +36,7 @@ void check_bridge(call& c) {
   auto x = document.root();
   std::ostringstream out;
   // After a problem, the numbers are incomplete.
-  if (x["reachable"].boolean().value_or(false)
+  if (x["reachable"].boolean() == true
       && (x["complete"].boolean().value_or(x["problems"].size() == 0)
           || x["services"].integer() > 0)) {
     out << "Nacos " << printable(cell(x["version"])) << ", members " << text_list(x["members"])

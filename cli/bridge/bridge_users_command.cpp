@@ -37,7 +37,7 @@ void copy_nacos_users(call& c) {
     send("removalsId", may_remove(c, preview.root()) ? cell(preview.root()["removalsId"]) : "");
   json_answer document(json);
   auto x = document.root();
-  bool are_removals_left = x["removals"].size() > 0 && !x["removed"].boolean().value_or(false);
+  bool are_removals_left = x["removals"].size() > 0 && x["removed"].boolean() != true;
   std::ostringstream out;
   out << lines_of_texts(x["additions"], "")
       << lines_of_texts(x["removals"], are_removals_left ? "not done: " : "") << "copied "

@@ -49,7 +49,7 @@ void list_differing(call& c) {
   json_answer answer(json);
   auto x = answer.root();
   require_cluster(c, x);
-  if (!x["equal"].boolean().value_or(false))
+  if (x["equal"].boolean() != true)
     c.status = exit_status::unhealthy;
   text_table rows({"SERVICE", "DIFFERS ON"});
   for (auto& service : x["services"].elements())
@@ -82,8 +82,8 @@ void compare_nodes(call& c) {
     auto clients =
       join_list(x["differences"].elements(), ", ", [](auto& one) { return cell(one["client"]); });
     is_known = is_known || x["records"].integer() > 0;
-    bool answered = x["answered"].boolean().value_or(false);
-    bool is_equal = x["equal"].boolean().value_or(false);
+    bool answered = x["answered"].boolean() == true;
+    bool is_equal = x["equal"].boolean() == true;
     rows.add({cell(x["node"]),
               !answered  ? "no answer"
               : is_equal ? "yes"
@@ -92,7 +92,7 @@ void compare_nodes(call& c) {
   }
   if (!is_known)
     c.require_namespace();
-  if (!answer.root()["equal"].boolean().value_or(false))
+  if (answer.root()["equal"].boolean() != true)
     c.status = exit_status::unhealthy;
   c.show(json, rows);
 }
@@ -104,7 +104,7 @@ void show_store(call& c) {
   text_table rows({"MEMBER", "ADDRESS", "ROLE", "BEHIND"});
   for (auto& one : x["members"].elements()) {
     bool leads = cell(one["id"]) == cell(x["leader"]);
-    bool votes = one["votes"].boolean().value_or(false);
+    bool votes = one["votes"].boolean() == true;
     rows.add({cell(one["id"]), cell(one["address"]),
               leads   ? "leader"
               : votes ? "voter"

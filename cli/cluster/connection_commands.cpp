@@ -140,7 +140,7 @@ void list_connections(call& c) {
     text_table rows({"NODE", "CLIENTS", "TAKES MORE"});
     for (auto& x : answer.root()["nodes"].elements())
       rows.add({cell(x["address"]), cell(x["clients"]),
-                x["takesClients"].boolean().value_or(false) ? "yes" : "no"});
+                x["takesClients"].boolean() == true ? "yes" : "no"});
     return c.show(json, rows);
   }
   text_table rows({"ID", "CLIENT", "APPLICATION", "SDK", "CONNECTED", "TLS"});

@@ -31,7 +31,7 @@ public:
     auto message = x["message"].string();
     if (!message)
       return "valid: " + printable(name);
-    add_problem(name, std::string(*message), x["broken"].boolean().value_or(false));
+    add_problem(name, std::string(*message), x["broken"].boolean() == true);
     return std::string(*message);
   }
 

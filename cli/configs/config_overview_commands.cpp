@@ -53,10 +53,10 @@ class client_rows {
 public:
   /// @param answer about the clients of `node`
   void add(const std::string& node, const json_value& answer) {
-    bool exists_there = answer["exists"].boolean().value_or(false);
+    bool exists_there = answer["exists"].boolean() == true;
     exists_ = exists_ || exists_there;
     for (auto& x : answer["listeners"].elements()) {
-      bool is_current = x["isCurrent"].boolean().value_or(false);
+      bool is_current = x["isCurrent"].boolean() == true;
       auto gray = x["grayVersion"].string().value_or("");
       auto md5 = x["hasMd5"].string().value_or("");
       (is_current ? current_ : late_)

@@ -51,7 +51,7 @@ void add_time_to_publish(const call& c, fields& parameters) {
 std::string_view draft_text(const json_value& x) { return x.string().value_or(""); }
 
 std::string state_of_draft(const json_value& x) {
-  return cell(x["state"]) + (x["outdated"].boolean().value_or(false) ? ", outdated" : "");
+  return cell(x["state"]) + (x["outdated"].boolean() == true ? ", outdated" : "");
 }
 
 bool starts_rollout(const json_value& x) {
@@ -190,7 +190,7 @@ std::string confirm_draft(call& c) {
   json_answer answer(read_draft(c));
   auto x = answer.root();
   auto digest = cell(x["digest"]);
-  if (x["outdated"].boolean().value_or(false))
+  if (x["outdated"].boolean() == true)
     throw failure(
       "the configuration has changed since the draft was submitted, so it can't be approved");
   if (cell(x["state"]) != "pending")

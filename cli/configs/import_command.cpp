@@ -159,7 +159,7 @@ void run_import(call& c) {
     if (part.digest.empty())
       throw failure(c.node().name() + " doesn't respond like a nacre node");
     plan.add(answer.root());
-    is_open = answer.root()["open"].boolean().value_or(false);
+    is_open = answer.root()["open"].boolean() == true;
   }
   if (is_open)
     notes.emplace_back("anybody can read and change this data, until you set "

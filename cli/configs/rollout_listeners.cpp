@@ -22,8 +22,8 @@ void add_listener(listener_group& group, const json_value& x) {
   else
     ++group.polls;
   // Python's SDK reports its old md5 for minutes, so an acknowledged notification counts too.
-  bool is_awaited = !x["isCurrent"].boolean().value_or(false) && x["notifications"].integer() > 0
-                    && !x["acknowledged"].boolean().value_or(false);
+  bool is_awaited = x["isCurrent"].boolean() != true && x["notifications"].integer() > 0
+                    && x["acknowledged"].boolean() != true;
   if (is_awaited || x["grayVersion"].string() != rollout_name)
     ++group.behind;
 }

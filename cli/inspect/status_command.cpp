@@ -37,9 +37,8 @@ text_table members_table(const json_value& members) {
   text_table rows({"NODE", "STATE", "LEADER", "VERSION", "BEHIND", "DIFFERS"});
   auto span = [](const json_value& x) { return x.integer() > 0 ? span_text(x.integer()) : "-"; };
   for (auto& x : members.elements())
-    rows.add({cell(x["address"]), cell(x["state"]),
-              x["leader"].boolean().value_or(false) ? "yes" : "", version_text(x), span(x["lagMs"]),
-              span(x["differingForMs"])});
+    rows.add({cell(x["address"]), cell(x["state"]), x["leader"].boolean() == true ? "yes" : "",
+              version_text(x), span(x["lagMs"]), span(x["differingForMs"])});
   return rows;
 }
 
@@ -47,7 +46,7 @@ void show_status(call& c) {
   auto json = c.node().get("/nacre/admin/status");
   json_answer answer(json);
   auto x = answer.root();
-  bool is_healthy = x["healthy"].boolean().value_or(false);
+  bool is_healthy = x["healthy"].boolean() == true;
   if (!is_healthy)
     c.status = exit_status::unhealthy;
   auto rows = members_table(x["members"]);

@@ -71,7 +71,7 @@ std::string summary_of(const json_value& answer) {
   for (auto& x : answer["services"].elements()) {
     out << printable(service_name(x)) << ": " << x["availableAfter"].integer()
         << " available (before: " << x["availableBefore"].integer() << ")";
-    if (x["reachesProtection"].boolean().value_or(false))
+    if (x["reachesProtection"].boolean() == true)
       out << "; so few are healthy that consumers also get the unhealthy ones";
     out << '\n';
   }
@@ -84,7 +84,7 @@ std::string summary_of(const json_value& answer) {
 }
 
 std::string remark_about(const json_value& answer) {
-  auto stays = [](auto& x) { return x["staysOffline"].boolean().value_or(false); };
+  auto stays = [](auto& x) { return x["staysOffline"].boolean() == true; };
   return std::ranges::any_of(answer["services"].elements(), stays)
            ? "The instance stays offline. nacre overrides shows why, and nacre online ends it.\n"
            : "";

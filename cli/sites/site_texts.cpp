@@ -10,7 +10,7 @@ namespace nacre::cli {
 
 namespace {
 
-bool is_true(const json_value& x) { return x.boolean().value_or(false); }
+bool is_true(const json_value& x) { return x.boolean() == true; }
 
 /// As in `min (30% of 9)`.
 std::string min_text(const json_value& sites) {
