@@ -791,11 +791,8 @@ environment process_environment() {
 
 loaded_options load_options(int argc, const char* const* argv, const environment& variables) {
   auto line = parse_command_line(argc, argv);
-  if (line.help) {
-    // Don't call these inside the braces: g++ 12 destroys the other members twice if one throws.
-    auto text = line.help_topic.empty() ? help_text() : help_text(line.help_topic);
-    return {{}, {}, std::move(text), false};
-  }
+  if (line.help)
+    return {{}, {}, line.help_topic.empty() ? help_text() : help_text(line.help_topic), false};
   if (line.version) {
     auto commit = own_build().commit;
     auto text = "nacre " NACRE_VERSION + (commit.empty() ? "" : " (" + commit + ")") + "\n";
