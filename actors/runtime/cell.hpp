@@ -7,7 +7,8 @@ namespace nacre {
 
 /// Holds a value that is replaced as a whole: the handle of an actor that may restart, or the
 /// current version of immutable data. Thread-safe.
-/// This class has a lock because `std::atomic<std::shared_ptr>` of GCC 12 has a data race.
+/// It has a lock because `std::atomic` takes neither actor handles nor strings, and its form for
+/// `std::shared_ptr` spins while another thread reads or writes.
 template <class Handle>
 class cell {
 public:
