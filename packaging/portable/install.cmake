@@ -5,7 +5,7 @@ include(${source}/licences.cmake)
 file(STRINGS ${sysroot}/libraries lines)
 list(TRANSFORM lines REPLACE " .*" "" OUTPUT_VARIABLE packages)
 list(TRANSFORM lines REPLACE "^[^ ]+ (.*)" "\\1\n")
-string(JOIN "" text "# The Debian source packages in this program, with their versions.\n" ${lines})
+string(JOIN "" text "# The source packages in this program, with their versions. They are Debian's, unless a line says otherwise.\n" ${lines})
 file(WRITE ${created}/libraries.txt "${text}")
 
 licences_of(text ${sysroot}/usr/share/doc "${console}" ${packages})

@@ -107,10 +107,11 @@ def test_components_describe_the_binary(_run):
         check_equal(digest["content"], hashlib.sha256(binary).hexdigest(), "the hash of the binary")
         recorded = [x.split(maxsplit=2) for x in from_archive(arch, "share/nacre/libraries.txt").decode().splitlines()]
         wanted = {name: version.rpartition("-")[0] if remark else version for name, version, *remark in recorded[1:]}
+        wanted.pop("gcc")
         check_equal(listed, wanted, f"Debian's packages for {arch}")
         check({"glibc", "libcereal", "rapidjson", "actor-framework"} <= set(listed), f"libraries are missing: {listed}")
-        # Debian has no advisories for cross compilers, or for the versions of rebuilt packages.
-        check(any(re.fullmatch(r"gcc-\d+", x) for x in listed), f"the compiler's runtime is missing: {listed}")
+        check(components(arch, "conda/")["gcc"].startswith("16."), "the version of GCC's libraries")
+        # Debian has no advisories for the versions of rebuilt packages.
         check(not any(re.search(r"\+b\d+$", x) for x in listed.values()), f"not versions of sources: {listed}")
         for name in ("sqlite3", "openssl"):
             check(listed[name].partition("-")[0].encode() in binary, f"the binary for {arch} has another {name}")

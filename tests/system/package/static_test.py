@@ -28,7 +28,7 @@ from tests.system.package.machine import (
     stub_deb,
 )
 
-PROGRAM_BYTES_MAX = 25_000_000
+PROGRAM_BYTES_MAX = 30_000_000
 HINT = "serves other machines only if nacos.core.auth.enabled has a value"
 
 

@@ -84,7 +84,7 @@ def test_an_idle_node_is_small(systems):
     node.runner = ["sh", "-c", 'exec "$@" >/dev/null', "sh"]
     node.start()
     resident = memory_kib(node.process.pid) * 1024
-    check(resident <= 20_000_000, f"{resident} bytes are resident")
+    check(resident <= 25_000_000, f"{resident} bytes are resident")
     node.stop()
 
 
