@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25...4.4)
+cmake_minimum_required(VERSION 4.4)
 
 # This header has the only copy of the version, so that a new one changes only few files.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS config/version.hpp)
@@ -18,6 +18,8 @@ set(NACRE_SANITIZE "" CACHE STRING "sanitizers to build with, e.g. address,undef
 option(NACRE_WERROR "treat warnings as errors" OFF)
 option(NACRE_FUZZ "build the coverage-guided fuzzers (clang only)" OFF)
 set(NACRE_ARCH "" CACHE STRING "amd64 or arm64: the static binary, with packaging/portable/toolchain.cmake")
+
+include(cmake/standard_library.cmake)
 
 # Let all checkouts share what ccache has stored, whatever their path, and with or without
 # NACRE_WERROR. The last option is necessary for precompiled headers.
@@ -79,19 +81,6 @@ if(NACRE_SANITIZE)
   endif()
 endif()
 
-# A libstdc++ that was built for an old glibc times its waits with the wall clock. Setting that clock
-# back would then stop all timers.
-include(CheckCXXSourceCompiles)
-check_cxx_source_compiles("
-  #include <condition_variable>
-  #if !defined(__GLIBCXX__) || defined(_GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT)
-  #error
-  #endif
-  int main() { return &pthread_cond_clockwait == nullptr; }" OVERLOOKS_MONOTONIC_WAITS)
-if(OVERLOOKS_MONOTONIC_WAITS)
-  add_compile_definitions(_GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT=1)
-endif()
-
 find_package(Threads REQUIRED)
 find_package(Boost 1.74 CONFIG REQUIRED)
 find_package(spdlog REQUIRED)
@@ -101,7 +90,6 @@ endif()
 find_package(simdjson REQUIRED)
 find_package(ZLIB REQUIRED)
 find_package(SQLite3 3.35 REQUIRED) # RETURNING
-include_directories(SYSTEM ${SQLite3_INCLUDE_DIRS}) # its target has different names in CMake 3 and 4
 find_package(CLI11 REQUIRED)
 find_package(Protobuf REQUIRED)
 find_package(OpenSSL 3 REQUIRED)
@@ -220,7 +208,7 @@ nacre_library(logging nacre_protocol spdlog::spdlog Threads::Threads)
 nacre_library(raft nacre_protocol)
 include(import/gbk_table.cmake)
 nacre_library(import nacre_protocol nacre_gbk_table Boost::headers ${YAML} ${ZIP})
-nacre_library(actors nacre_raft nacre_logging ${CAF_CORE} ${SQLite3_LIBRARIES} Threads::Threads)
+nacre_library(actors nacre_raft nacre_logging ${CAF_CORE} SQLite3::SQLite3 Threads::Threads)
 nacre_library(net nacre_logging ${NGHTTP2} OpenSSL::SSL ZLIB::ZLIB Boost::headers
               Threads::Threads)
 add_subdirectory(http/openapi openapi)

@@ -26,6 +26,7 @@ class Repository:
         self.write("config/version.hpp", f'#define NACRE_VERSION "{version}"\n')
         self.write("packaging/emulation.sh", "emulate_arm64() { true; }\n")
         self.script("scripts/packages", "true")
+        self.script("scripts/require", "true")
         self.script("scripts/portable", "mkdir -p build/portable/$1 && echo new >build/portable/$1/nacre.tar.gz")
         self.script("packaging/release/components", "true")
         self.script("packaging/release/image", image)

@@ -2,13 +2,15 @@
 
 Each test has a copy of the scripts. Programs that only record their calls replace apt, sudo and the build."""
 
+import re
+import shutil
 import socket
 import sys
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Unavailable, check, check_equal
 from tests.harness.linux import has_own_network
-from tests.harness.program import main
+from tests.harness.program import ROOT, main
 from tests.system.package.stand_in import Machine
 
 SERVERS = ("mariadb", "mysql", "nginx", "slapd", "postgresql", "prometheus", "samba", "haproxy", "etcd", "bind9")
@@ -37,8 +39,37 @@ def test_installed_packages_need_no_sudo(machine):
 def test_the_default_stage_installs_no_server(machine):
     text = machine.call("test")
     packages = " ".join(machine.calls_of("apt-get install"))
-    check("python3" in packages and not any(x in packages for x in SERVERS), packages)
+    check("curl" in packages and not any(x in packages for x in SERVERS), packages)
     check("disposable" not in text, text)
+
+
+def test_one_message_names_all_old_tools_before_anything_is_installed(machine):
+    shutil.copy(ROOT / "scripts/build", machine.root / "scripts")
+    machine.report_versions({"g++": "12.2.0", "cmake": "cmake version 3.25.1", "python3": "Python 3.11.2"})
+    (machine.programs / "node").unlink()
+    lines = ["GCC 16 or newer: .*/g[+][+] is 12.2.0", "CMake 4.4 or newer: .*/cmake is 3.25.1",
+             "Node.js 26 or newer: no working node is on the PATH"]
+    python = "Python 3.15 or newer: .*/python3 is 3.11.2"
+    for script, wanted in (("run", lines), ("package", lines), ("test", [*lines[:2], python, lines[2]])):
+        text = machine.call(script, status=1)
+        check(re.fullmatch("This needs newer tools:\n  " + "\n  ".join(wanted) + "\nPut them first .*\n", text), text)
+    check_equal(machine.calls_of(("sudo", "apt-get")), [], "calls")
+
+
+def test_newer_tools_are_accepted_and_none_is_installed(machine):
+    machine.report_versions({"g++": "17.0.1", "cmake": "cmake version 4.10.0-rc1", "python3": "Python 3.16.0a1",
+                             "node": "v100.0.0"})
+    machine.call("tools", "dev")
+    machine.call("test")
+    packages = set(" ".join(machine.calls_of("apt-get install")).split())
+    check("libcaf-dev" in packages, packages)
+    check_equal(packages & {"g++", "cmake", "python3", "python3-venv", "nodejs", "npm"}, set(), "Debian's tools")
+
+
+def test_a_build_without_the_console_needs_no_node(machine):
+    for name in ("node", "npm", "python3"):
+        (machine.programs / name).unlink()
+    machine.call("tools", "node", WEB_CONSOLE="OFF")
 
 
 def test_longer_stages_warn_first(machine):
