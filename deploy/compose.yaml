@@ -14,7 +14,9 @@ x-node: &node
     NACOS_AUTH_ENABLE: ${NACOS_AUTH_ENABLE:?put NACOS_AUTH_ENABLE=true into .env, or false if the cluster has run without logins}
     # Only the build needs these, and their URLs may contain passwords.
     BASE_IMAGE: ""
+    MICROMAMBA_IMAGE: ""
     DEBIAN_MIRROR: ""
+    CONDA_MIRROR: ""
     NPM_MIRROR: ""
 
 services:
@@ -25,7 +27,9 @@ services:
       dockerfile: packaging/container/Containerfile
       args: # optional, from .env
         BASE_IMAGE: ${BASE_IMAGE:-}
+        MICROMAMBA_IMAGE: ${MICROMAMBA_IMAGE:-}
         DEBIAN_MIRROR: ${DEBIAN_MIRROR:-}
+        CONDA_MIRROR: ${CONDA_MIRROR:-}
         NPM_MIRROR: ${NPM_MIRROR:-}
         UNPATCHED: ${UNPATCHED:-}
     hostname: nacre1

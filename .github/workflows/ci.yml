@@ -11,8 +11,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     container:
-      image: node:26-bookworm # Debian 12, with the Node.js that the linters need
-      options: --privileged --init # tests create network namespaces and mounts
+      image: mambaorg/micromamba:2-debian12-slim
+      options: --user root --privileged --init # tests create network namespaces and mounts
     env:
       CCACHE_DIR: /var/cache/ccache
       CCACHE_MAXSIZE: 2G
@@ -28,6 +28,8 @@ jobs:
         with:
           fetch-depth: 0 # scripts/lint compares with an earlier commit
           persist-credentials: false
+      - name: Install GCC 16, CMake 4.4, Python 3.15 and Node.js 26
+        run: packaging/container/install-toolchain g++ cmake python3 node
       # A saved cache never changes, so each run restores the latest one and saves a new one.
       - uses: actions/cache/restore@8b402f58fbc84540c8b491a91e594a4576fec3d7 # v5.0.2
         id: ccache
@@ -50,8 +52,8 @@ jobs:
     permissions:
       contents: write # to create the release
     container:
-      image: debian:bookworm
-      options: --privileged --init # the images need mounts, and an emulator for ARM64
+      image: mambaorg/micromamba:2-debian12-slim
+      options: --user root --privileged --init # the images need mounts, and an emulator for ARM64
     steps:
       - name: Install git
         run: |
@@ -61,6 +63,8 @@ jobs:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
           persist-credentials: false
+      - name: Install CMake 4.4, Python 3.15 and Node.js 26
+        run: packaging/container/install-toolchain cmake python3 node
       - run: scripts/release
       - run: packaging/release/publish "$GITHUB_REF_NAME"
         env:

@@ -7,9 +7,10 @@ import shutil
 import subprocess
 
 from tests.harness.checks import check, check_equal
-from tests.harness.program import ROOT, main
+from tests.harness.program import ROOT, main, require
 from tests.system.package import stand_in
 from tests.system.package.machine import debian, execute
+from tests.system.package.mirrors import conda_forge
 
 PRESETS = ("release", "dev", "fuzz", "editor", "deb", "amd64", "arm64")
 
@@ -47,13 +48,18 @@ def make_package(machine):
     shutil.copy("/etc/ssl/certs/ca-certificates.crt", machine.root / "root/trusted.pem")
     registry = execute("npm", "config", "get", "registry").strip()
     (machine.root / "root/.npmrc").write_text(f"registry={registry}\ncafile=/root/trusted.pem\n")
-    built = subprocess.run([shutil.which("chroot"), machine.root, "/root/nacre/scripts/package"], stdout=machine.log,
-                           stderr=machine.log, env={"HOME": "/root", "PATH": "/usr/sbin:/usr/bin"}, check=False)
-    check_equal(built.returncode, 0, "exit status of scripts/package")
+    shutil.copy(shutil.which("micromamba"), machine.root / "usr/local/bin")
+    (machine.root / "root/.condarc").write_text("ssl_verify: /root/trusted.pem\n")
+    environment = {"HOME": "/root", "PATH": "/usr/local/bin:/usr/sbin:/usr/bin", "CONDA_MIRROR": conda_forge()}
+    for script, *words in (["packaging/container/install-toolchain", "g++", "cmake", "node"], ["scripts/package"]):
+        done = subprocess.run([shutil.which("chroot"), machine.root, f"/root/nacre/{script}", *words],
+                              stdout=machine.log, stderr=machine.log, env=environment, check=False)
+        check_equal(done.returncode, 0, f"exit status of {script}")
     return next((machine.root / "root/nacre/build").glob("nacre_*.deb"))
 
 
 def test(run):
+    require("micromamba")
     names = packages_of_stages(run) | packages_of_other_scripts()
     with debian(run, "trixie", "--include=git") as machine:
         check_packages(machine, names)

@@ -7,6 +7,7 @@ import concurrent.futures
 import json
 import os
 import re
+import shutil
 import subprocess
 import time
 
@@ -18,27 +19,32 @@ from tests.harness.linux import enter_a_new_network, forget_proxies
 from tests.harness.program import ROOT, main, require
 from tests.system.cluster.names import replace_files
 from tests.system.package.machine import execute, mmdebstrap
-from tests.system.package.mirrors import SUITE, Mirror, SecurityUpdates, debian_of_this_machine
+from tests.system.package.mirrors import SUITE, Mirror, SecurityUpdates, conda_forge, debian_of_this_machine
 
 ORIGIN = "http://127.77.0.2:8000"
 MIRROR_HOST = "127.77.0.3"
 MIRROR = f"https://{MIRROR_HOST}:8000"
 DEFAULT_BASE = f"docker.io/library/debian:{SUITE}-slim"
+DEFAULT_MICROMAMBA = "docker.io/mambaorg/micromamba:2-debian12-slim"
+SOURCES = {"debian", "debian-security", "conda-forge", "npm"}
+SETTINGS = {"BASE_IMAGE": f"{MIRROR_HOST}:8000/debian:slim", "MICROMAMBA_IMAGE": f"{MIRROR_HOST}:8000/micromamba:2",
+            "DEBIAN_MIRROR": f"{MIRROR}/debian/", "CONDA_MIRROR": f"{MIRROR}/conda-forge/", "NPM_MIRROR": f"{MIRROR}/npm/"}
 # As Notepad saves them, and with the slashes that mirrors print.
-MIRRORS = f"BASE_IMAGE={MIRROR_HOST}:8000/debian:slim\r\nDEBIAN_MIRROR={MIRROR}/debian/\r\nNPM_MIRROR={MIRROR}/npm/\r\n"
+MIRRORS = "".join(f"{name}={value}\r\n" for name, value in SETTINGS.items())
 
 
 class Site:
     def __init__(self, run):
         self.run, self.log = run, run.log("buildah")
-        self.clone, self.base = run.folder / "clone", run.folder / "base"
+        self.clone, self.images = run.folder / "clone", run.new_folder("served")
         self.storage = ["--root", run.folder / "images", "--runroot", run.folder / "run"]
-        self.debian = debian_of_this_machine()
+        self.debian, self.conda = debian_of_this_machine(), conda_forge()
         self.npm = execute("npm", "config", "get", "registry").strip().rstrip("/")
         self.security = SecurityUpdates(run, self.debian)
         self.security.publish("sed")  # as always, the base image lacks the latest updates
         authority = Authority(run.folder, "mirror")
         self.create_base(authority)
+        self.create_image(DEFAULT_MICROMAMBA, "micromamba", shutil.which("micromamba"), "/bin/micromamba")
         execute("git", "clone", "-c", "core.autocrlf=true", "-c", "core.symlinks=false", f"file://{ROOT}", self.clone)
         forget_proxies()
         # Only this thread leaves the machine's network.
@@ -70,12 +76,16 @@ class Site:
         # Without them, a package that is needed again is downloaded again.
         (root / "etc/apt/apt.conf.d/no-caches").write_text('APT::Keep-Downloaded-Packages "false";\n')
         (root / "root/.npmrc").write_text(f"registry={ORIGIN}/npm\n")
+        (root / "root/.condarc").write_text(f"channel_alias: {ORIGIN}\n")
         execute("install", "-D", authority.file, root / "usr/local/share/ca-certificates/mirror.crt")
+        self.create_image(DEFAULT_BASE, "debian", root, "/")
+
+    def create_image(self, local_name, name_in_mirror, files, target):
         container = self.buildah("from", "scratch")
-        self.buildah("add", container, root, "/")
-        self.buildah("config", "--env", "PATH=/usr/sbin:/usr/bin", container)
-        self.buildah("commit", "--rm", container, DEFAULT_BASE)
-        self.buildah("push", DEFAULT_BASE, f"oci:{self.base}")
+        self.buildah("add", container, files, target)
+        self.buildah("config", "--env", "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin", container)
+        self.buildah("commit", "--rm", container, local_name)
+        self.buildah("push", local_name, f"oci:{self.images / name_in_mirror}")
 
     def build(self, settings, *options):
         """@param settings lines of .env
@@ -100,10 +110,11 @@ class Site:
         return status
 
     def downloads_of_build(self):
-        """With the mirrors. @returns the packages and the sources of libraries, and all requests to npm"""
+        """With the mirrors. @returns the packages and the sources of libraries, and all requests to npm and
+        conda-forge"""
         check_equal(self.build(MIRRORS), 0, "exit status of the build")
         check_equal(self.origin.take_requests(), [], "requests that bypassed the mirror")
-        return [x for x in self.mirror.take_requests() if re.search(r"^/npm/|/pool/|\.deb$|/blobs/", x)]
+        return [x for x in self.mirror.take_requests() if re.search(r"^/(npm|conda-forge)/|/pool/|\.deb$|/blobs/", x)]
 
     def in_image(self, *command):
         container = self.buildah("from", "--pull-never", "nacre")
@@ -118,8 +129,8 @@ class Site:
 
 
 def check_empty_values(site):
-    check_equal(site.build("BASE_IMAGE=\nDEBIAN_MIRROR=\nNPM_MIRROR=\n", "--target=console"), 0, "exit status")
-    check_equal({x.split("/")[1] for x in site.origin.take_requests()}, {"debian", "debian-security", "npm"}, "sources")
+    check_equal(site.build("".join(f"{x}=\n" for x in SETTINGS), "--target=console"), 0, "exit status")
+    check_equal({x.split("/")[1] for x in site.origin.take_requests()}, SOURCES, "sources")
     check_equal(site.mirror.take_requests(), [], "requests to the mirror")
 
 
@@ -135,7 +146,7 @@ def check_other_values(site):
 
 def check_first_build(site):
     kinds = {x.split("/")[1] for x in site.downloads_of_build()}
-    check_equal(kinds, {"v2", "debian", "debian-security", "npm"}, "downloads from the mirror")
+    check_equal(kinds, SOURCES | {"v2"}, "downloads from the mirror")
     version = site.in_image("nacre", "--version")
     check(execute("git", "rev-parse", "--short=12", "HEAD", cwd=site.clone).strip() in version, version)
     check("dirty" not in version, version)

@@ -1,12 +1,13 @@
-"""Servers on loopback for the build of the image: a registry, and mirrors of Debian and npm.
+"""Servers on loopback for the build of the image: a registry, and mirrors of Debian, conda-forge and npm.
 
-They pass requests on to this machine's own mirrors, except those for the base image and for security updates."""
+They pass requests on to this machine's own mirrors, except those for images and for security updates."""
 
 import email.utils
 import functools
 import hashlib
 import http.server
 import json
+import os
 import ssl
 import subprocess
 import threading
@@ -26,6 +27,12 @@ ONE_AT_A_TIME = threading.Lock()  # npm's parallel requests would overload a nam
 def debian_of_this_machine():
     targets = execute("apt-get", "indextargets", "--format", "$(ORIGIN) $(LABEL) $(REPO_URI)").splitlines()
     return next(x.split()[2] for x in targets if x.startswith("Debian Debian ")).rstrip("/")
+
+
+def conda_forge():
+    """The URL of that channel for this machine."""
+    info = json.loads(execute("micromamba", "info", "--json", env={**os.environ, "CONDA_CHANNELS": "conda-forge"}))
+    return info["channels"][0].rpartition("/")[0]
 
 
 @functools.cache
@@ -100,7 +107,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
 
 class Mirror(http.server.ThreadingHTTPServer):
-    """Records the paths of its requests. `sources` has `debian`, `npm`, `security`, and the OCI folder `base`."""
+    """Records the paths of its requests. `sources` has `debian`, `conda`, `npm`, `security`, and
+    `images`, with an OCI folder for each name."""
 
     request_queue_size = 128
     redirects_to = None
@@ -127,6 +135,8 @@ class Mirror(http.server.ThreadingHTTPServer):
                 return download(f"{self.sources.debian}/{rest}")
             case ["debian-security", rest]:
                 return (self.sources.security.folder / urllib.parse.unquote(rest)).read_bytes()
+            case ["conda-forge", rest]:
+                return download(f"{self.sources.conda}/{rest}")
             case ["npm", rest]:
                 content = download(f"{self.sources.npm}/{rest}")
                 is_list = not rest.endswith(".tgz")
@@ -134,8 +144,9 @@ class Mirror(http.server.ThreadingHTTPServer):
             case ["v2", ""]:
                 return b"{}"
             case ["v2", rest]:
-                digest = rest.rpartition("/")[2]
+                name, _, digest = rest.split("/")
+                image = self.sources.images / name
                 if ":" not in digest:
-                    digest = json.loads((self.sources.base / "index.json").read_text())["manifests"][0]["digest"]
-                return (self.sources.base / "blobs" / digest.replace(":", "/")).read_bytes()
+                    digest = json.loads((image / "index.json").read_text())["manifests"][0]["digest"]
+                return (image / "blobs" / digest.replace(":", "/")).read_bytes()
         raise FileNotFoundError(path)
