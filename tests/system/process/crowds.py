@@ -39,8 +39,8 @@ def test_clients_of_a_long_changing_list_see_their_own_registrations(node):
         check_equal(times, sorted(set(times)), "times of its pushes")
 
 
-@timed
-def test_a_restarted_node_refuses_no_right_password(node):
+def restart_with_users(node):
+    """@returns the user of each client. The node has not checked their passwords yet"""
     node.start(settings=[AUTH_ON])
     admin = create_admin(node)
     users = [f"app-{x}" for x in range(20)]
@@ -48,9 +48,33 @@ def test_a_restarted_node_refuses_no_right_password(node):
         manage(node, admin, "POST", "user", username=user, password="secret")
     node.stop()
     node.start(same_data=True, settings=[AUTH_ON])
-    with ThreadPoolExecutor(600) as pool:
-        answers = list(pool.map(lambda user: node.log_in(user, "secret"), 30 * users))
-    check_equal([x for x in answers if not isinstance(x, str)], [], "statuses of refused logins")
+    return 30 * users
+
+
+def log_in_together(node, users):
+    """@returns the user and the status of each refused login"""
+    with ThreadPoolExecutor(len(users)) as pool:
+        answers = pool.map(lambda user: node.log_in(user, "secret"), users)
+        return [(user, x) for user, x in zip(users, answers) if not isinstance(x, str)]
+
+
+@timed
+def test_a_restarted_node_refuses_no_right_password(node):
+    """A login waits for at most 6 s, so the node must check all passwords in that time."""
+    check_equal([status for _, status in log_in_together(node, restart_with_users(node))], [],
+                "statuses of refused logins")
+
+
+def test_all_clients_of_a_restarted_node_log_in_if_they_try_again(node):
+    waiting = restart_with_users(node)
+
+    def have_tokens():
+        refused = log_in_together(node, waiting)
+        check_equal({status for _, status in refused} - {503}, set(), "statuses of refused logins, except 503")
+        waiting[:] = [user for user, _ in refused]
+        return not waiting
+
+    wait_for(have_tokens, "all clients have logged in")
 
 
 def thread_names(node):

@@ -4,7 +4,7 @@ and heals within a second. Needs the test node, which has a hook that kills acto
 import threading
 import time
 
-from tests.harness.checks import check, check_equal, eventually, wait_for
+from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually, wait_for
 from tests.harness.nodes import cluster, start_all
 from tests.harness.sdk_clients import SdkClients
 from tests.system.process.timed import timed
@@ -67,15 +67,15 @@ def check_all(node, clients, after):
     check_equal(clients.lost(), 0, f"connections lost after {after}")
 
 
-def kill_and_heal(node, clients, victim, serial):
+def kill_and_heal(node, clients, victim, serial, within_s):
     what = f"the kill of {victim['kind']} {victim['key']}"
     node.request("POST", f"/nacre/test/actors/{victim['id']}/kill")
     # Reads never go through an actor: nothing may be missing at any moment.
     check_all(node, clients, what)
     began = time.monotonic()
-    eventually(lambda: register(node, f"new{serial}", "10.9.0.1"), HEAL_S, f"writes after {what}")
-    eventually(lambda: successor(node, victim), HEAL_S, f"a successor after {what}")
-    check(time.monotonic() - began < HEAL_S, f"healing of {what} took too long")
+    eventually(lambda: register(node, f"new{serial}", "10.9.0.1"), within_s, f"writes after {what}")
+    eventually(lambda: successor(node, victim), within_s, f"a successor after {what}")
+    check(time.monotonic() - began < within_s, f"healing of {what} took too long")
     check_all(node, clients, what)
     for number in range(0, SERVICES, 7):
         check(beat(node, number, 0), f"a beat is known after {what}")
@@ -98,18 +98,16 @@ def victims_of(node, kinds):
     return [row for rows in by_kind.values() for row in rows[:MANY]]
 
 
-@timed
-def test_killing_any_actor_loses_nothing(node):
+def kill_actors_of_a_lone_node(node, heal_s):
     node.start()
     fill(node)
     with SdkClients(node, "grpc", CLIENTS) as clients:
         for serial, victim in enumerate(victims_of(node, KINDS_ALONE)):
-            kill_and_heal(node, clients, victim, serial)
+            kill_and_heal(node, clients, victim, serial, heal_s)
     node.stop()
 
 
-@timed
-def test_killing_any_actor_of_a_cluster_loses_nothing(node):
+def kill_actors_of_a_cluster(node, heal_s, repair_s):
     nodes = cluster(node.binary, node.folder, [node.log] * 3)
     start_all(nodes)
     first = nodes[0]
@@ -117,7 +115,7 @@ def test_killing_any_actor_of_a_cluster_loses_nothing(node):
     with SdkClients(first, "grpc", CLIENTS) as clients:
         victims = victims_of(first, KINDS_IN_CLUSTER)
         for serial, victim in enumerate(victims):
-            kill_and_heal(first, clients, victim, serial)
+            kill_and_heal(first, clients, victim, serial, heal_s)
         # What a killed actor was about to tell peers is found by the next verify.
         for each in nodes[1:]:
             eventually(
@@ -125,12 +123,30 @@ def test_killing_any_actor_of_a_cluster_loses_nothing(node):
                     listed(each, f"new{serial}") == [("10.9.0.1", True)]
                     for serial in range(len(victims))
                 ),
-                2 * VERIFY_S,
+                repair_s,
                 "the other nodes show what was registered",
             )
             check_all(each, clients, "all kills")
     for each in nodes:
         each.stop()
+
+
+def test_killing_any_actor_loses_nothing(node):
+    kill_actors_of_a_lone_node(node, TIMEOUT_S)
+
+
+def test_killing_any_actor_of_a_cluster_loses_nothing(node):
+    kill_actors_of_a_cluster(node, TIMEOUT_S, TIMEOUT_S)
+
+
+@timed
+def test_any_killed_actor_is_back_within_a_second(node):
+    kill_actors_of_a_lone_node(node, HEAL_S)
+
+
+@timed
+def test_any_killed_actor_of_a_cluster_is_back_within_a_second(node):
+    kill_actors_of_a_cluster(node, HEAL_S, 2 * VERIFY_S)
 
 
 def test_a_node_whose_root_was_killed_ends(node):

@@ -15,6 +15,7 @@ from tests.harness.processes import is_sanitized, memory_kib
 from tests.system.process.configs import query
 from tests.system.process.programs import with_mounts
 from tests.system.process.store import sound
+from tests.system.process.timed import timed
 
 COPY = "/nacre/admin/store/copy"
 MB = 1024 * 1024
@@ -158,6 +159,7 @@ def test_only_a_few_downloads_run_at_the_same_time(node):
     node.stop()
 
 
+@timed
 def test_the_time_limit_ends_a_stalled_download_but_not_a_long_one(node):
     node.start(settings=["nacre.http.write-timeout-ms=3000"])
     fill(node, 30)

@@ -47,6 +47,7 @@ def add_options(parser):
                         help="a node with a hook that kills actors. Without it, the tests of healing are skipped")
     parser.add_argument("--timed", choices=("only", "skip"),
                         help="the tests that judge wall-clock time (default: they run with the others)")
+    parser.add_argument("--half", type=int, choices=(1, 2), help="only every second test, from this one on")
     add_names(parser)
 
 
@@ -68,6 +69,8 @@ def test(run):
     cases = cases_of(*MODULES, names=run.options.names)
     if run.options.timed:
         cases = [x for x in cases if is_timed(x) == (run.options.timed == "only")]
+    if run.options.half:
+        cases = cases[run.options.half - 1::2]
     run.folder.chmod(0o711)  # one test starts its node as another user
     run_cases(cases, lambda case: play(run, case), AT_A_TIME)
 

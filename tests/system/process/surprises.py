@@ -10,6 +10,7 @@ from tests.harness.nodes import AUTH_ON
 from tests.harness.processes import PROCESSES
 from tests.harness.proxy import Proxy
 from tests.system.process.commands import register
+from tests.system.process.timed import timed
 
 
 def run_on_terminal(node, *words, answer):
@@ -150,13 +151,26 @@ def test_a_publish_behind_a_failing_proxy_reports_what_it_knows(node):
     check_equal(run(node, "configs", "list", "rules").splitlines()[1].split()[1], "json", "type without an extension")
     proxy.refuse(200, "/v1/cs/configs")
     check("like a nacre node" in publish(status=1), "an empty answer confirms nothing")
-    proxy.freeze()
-    check("may still take effect" in publish("--type", "json", "--timeout", "0.3", status=1), "a late write")
-    check("can't be reached" in publish("--timeout", "0.3", status=1), "a late read")
     proxy.restore()
     node.stop()
     error = run(node, "configs", "publish", "a", "--type", "json", text="{}", status=1)
     check("can't be reached" in error, f"a write that was never sent: {error}")
+
+
+@timed
+def test_a_publish_behind_a_frozen_proxy_reports_what_it_knows(node):
+    """The command must send its request before its time limit."""
+    node.start()
+    proxy = Proxy(node.port)
+    proxy.freeze()
+
+    def publish(*more):
+        return run(node, "configs", "publish", "routes.yaml", "--server", proxy.url, "--timeout", "0.3", *more,
+                   text="{}", status=1, server=False)
+
+    check("may still take effect" in publish("--type", "json"), "a late write")
+    check("can't be reached" in publish(), "a late read")
+    proxy.restore()
 
 
 def test_a_removed_user_takes_their_permissions_along(node):

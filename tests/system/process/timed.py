@@ -1,4 +1,5 @@
-"""Marks the tests whose subject is wall-clock time. They can fail on a busy machine, so they run alone."""
+"""Marks the tests whose subject is wall-clock time. They can fail on a busy machine, so they run alone,
+and not in the stage `quick`."""
 
 
 def timed(test):
