@@ -83,13 +83,22 @@ def test_a_refused_sdk_is_named_too(world):
 
 
 def test_services_are_remembered_while_their_providers_may_be_refused(world):
-    node = world.start(AUTH_OFF)
-    node.register("orders", "127.0.7.1")
-    node.await_remembered("orders")
-    node.kill()
     settings = ["nacre.push.warm-up-ms=5000"]
-    node.start(True, settings)
-    check_refused(world.stranger.send(node.port, "GET", READ), "the provider")
+
+    def refusing_node():
+        """@returns None if the provider came only after the warm-up"""
+        node = world.start(AUTH_OFF)
+        node.register("orders", "127.0.7.1")
+        node.await_remembered("orders")
+        node.kill()
+        node.start(True, settings)
+        check_refused(world.stranger.send(node.port, "GET", READ), "the provider")
+        if "warmUp" in node.get("/nacre/admin/status"):
+            return node
+        node.stop()
+        return None
+
+    node = wait_for(refusing_node, "a refusal during the warm-up")
     node.await_warm_up()
     node.stop()
     check(node.remembers("orders"), "the service is forgotten after a refusal")

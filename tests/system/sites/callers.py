@@ -3,7 +3,7 @@
 import json
 
 from tests.harness import dns_wire
-from tests.harness.checks import check, check_equal, eventually, wait_for
+from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.nodes import INSTANCE
 from tests.harness.ports import PORTS
 from tests.harness.sample.frameworks import LASTING
@@ -72,7 +72,7 @@ def test_the_status_reports_callers_whose_only_instances_are_left_out(run):
     subscribe("shop")
     west.type("status")
     subscribe("billing")
-    eventually(lambda: "site-left-out" in west.problems(), 10, "the status reports the callers")
+    wait_for(lambda: "site-left-out" in west.problems(), "the status reports the callers")
     output = west.type("status", status=10)
     check_text(output, "the callers of 1 service get no instance")
     check("billing" not in output, "each user can read the name of the service")
