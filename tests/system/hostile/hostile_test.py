@@ -1,5 +1,5 @@
 """Throws malformed and badly sent requests at a node and checks that it answers all, stays in
-step with its clients, grows no memory or descriptors, serves at once afterwards and ends cleanly.
+step with its clients, grows no memory or descriptors, serves afterwards and ends cleanly.
 """
 
 import asyncio
@@ -10,7 +10,7 @@ import time
 import traceback
 
 from tests.harness import program
-from tests.harness.checks import check
+from tests.harness.checks import TIMEOUT_S, check
 from tests.harness.nodes import AUTH_OFF
 from tests.harness.wire import Malformed, all_answers, ask, exchange
 from tests.system.hostile import attacks, clients
@@ -19,6 +19,10 @@ from tests.system.hostile.node import Node
 WORKERS = 16
 SHOWN_MAX = 30
 MUTATED = 3000
+# The share of the hostile parameter values that --short sends. They take most of the time.
+SHORT_SHARE = 0.2
+# Without --short: for each ordinary request, and until the descriptors of closed connections are free.
+ANSWER_S, CLOSED_S = 1, 5
 MEMORY_GROWTH_MAX_KIB = 64 * 1024
 # The attacks send slightly longer bodies.
 # Some attacks have the headers of a proxy, which a closed node would refuse unread.
@@ -133,9 +137,11 @@ async def try_client(client, verdicts):
         verdicts.note(kind, complaint)
 
 
-async def attack(node, rng, verdicts):
+async def attack(node, rng, verdicts, is_short):
     port = node.port
-    await try_all(port, attacks.framed(rng), verdicts)
+    framed = (x for x in attacks.framed(rng)
+              if not is_short or x.kind != "parameter value" or rng.random() < SHORT_SHARE)
+    await try_all(port, framed, verdicts)
     await try_all(port, attacks.strange(rng), verdicts)
     await try_all(port, attacks.refused(rng), verdicts)
     await try_all(port, attacks.mutated(rng, MUTATED), verdicts)
@@ -153,8 +159,8 @@ async def attack(node, rng, verdicts):
         await try_client(client, verdicts)
 
 
-async def lives(port, name):
-    """Nothing if registration, list and beat work, each within a second."""
+async def lives(port, name, within_s):
+    """Nothing if registration, list and beat work, each within this time."""
     where = f"serviceName={name}&ip=127.0.0.8&port=8080"
     beat = f"serviceName=DEFAULT_GROUP@@{name}&beat={attacks.beat_json(8080).replace(' ', '')}"
     steps = (
@@ -167,7 +173,7 @@ async def lives(port, name):
         began = time.monotonic()
         answer = await ask(port, method, target.replace('"', "%22"))
         took = time.monotonic() - began
-        if answer.status != 200 or wanted not in answer.body or took > 1:
+        if answer.status != 200 or wanted not in answer.body or took > within_s:
             return f"{method} {target}: {answer} after {took:.2f} s"
     return None
 
@@ -187,9 +193,9 @@ async def actors_restarted(port):
     return f"{restarted[:3]}" if restarted else None
 
 
-async def open_files_above(node, baseline):
-    """Descriptors that were not given back within a few seconds, as a complaint."""
-    for _ in range(50):
+async def open_files_above(node, baseline, within_s):
+    """Descriptors that were not given back within this time, as a complaint."""
+    for _ in range(10 * within_s):
         left = node.open_files() - baseline
         if left <= 0:
             return None
@@ -197,21 +203,22 @@ async def open_files_above(node, baseline):
     return f"{left} more than the {baseline} at the start"
 
 
-async def play(node, rng, verdicts):
+async def play(node, rng, verdicts, is_short):
     port = node.port
-    verdicts.note("serves before", await lives(port, "before"))
+    answer_s, closed_s = (TIMEOUT_S, TIMEOUT_S) if is_short else (ANSWER_S, CLOSED_S)
+    verdicts.note("serves before", await lives(port, "before", answer_s))
     memory, files = node.memory_kib(), node.open_files()
     try:
-        await attack(node, rng, verdicts)
+        await attack(node, rng, verdicts, is_short)
     except (OSError, Malformed):
         verdicts.note("attack", traceback.format_exc())
     verdicts.note("process lives", None if node.alive() else f"ended: {node.process.returncode}")
     if not node.alive():
         return
-    verdicts.note("serves after", await lives(port, "after"))
+    verdicts.note("serves after", await lives(port, "after", answer_s))
     verdicts.note("stored", await stored_too_much(port))
     verdicts.note("no actor failed", await actors_restarted(port))
-    verdicts.note("descriptors", await open_files_above(node, files))
+    verdicts.note("descriptors", await open_files_above(node, files, closed_s))
     grown = node.memory_kib() - memory
     print(f"memory: {memory} KiB at first, peak {node.memory_kib('VmHWM')}, grown by {grown} KiB")
     if node.is_sanitized():
@@ -223,6 +230,7 @@ async def play(node, rng, verdicts):
 
 def add_options(parser):
     parser.add_argument("--seed", type=int, default=random.getrandbits(32), help="repeats a run (default: random)")
+    parser.add_argument("--short", action="store_true", help="send fewer parameter values, and don't judge speed")
 
 
 def test(run):
@@ -230,7 +238,7 @@ def test(run):
     print(f"seed {seed}")
     began = time.monotonic()
     node, verdicts = Node(run, SETTINGS), Verdicts()
-    asyncio.run(play(node, random.Random(seed), verdicts))
+    asyncio.run(play(node, random.Random(seed), verdicts, run.options.short))
     node.stop()
     bad = node.bad_log_lines()
     verdicts.note("log", f"{len(bad)} lines, such as {bad[:3]}" if bad else None)
