@@ -12,6 +12,7 @@ endif()
 
 # add_program(NAME MODULE STAGE [QUICK] [ALONE] [TIMEOUT SECONDS] [OPTIONS OPTION...])
 # Runs a module of this folder in a stage of scripts/test. QUICK: also in the stage `quick`.
+# That stage must pass on a busy machine, so it has no test that judges speed.
 # ALONE: it judges time or memory, so no other test runs at the same time.
 # TIMEOUT only ends a program that hangs.
 function(add_program name module stage)
@@ -47,8 +48,11 @@ add_program(release_rules system.package.release_rules_test process QUICK)
 add_program(scripts system.package.scripts_test process QUICK)
 add_program(pod_count system.container.pod_count_test process)
 add_program(container_restore system.container.restore_test process)
-add_program(statefulset system.cluster.statefulset_test process QUICK)
-add_program(process system.process.process_test process QUICK OPTIONS ${test_node} --timed skip)
+add_program(statefulset system.cluster.statefulset_test process)
+add_program(process system.process.process_test process OPTIONS ${test_node} --timed skip)
+foreach(half 1 2) # on a busy machine, the whole takes almost as long as its TIMEOUT
+  add_program(process_half_${half} system.process.process_test quick OPTIONS ${test_node} --timed skip --half ${half})
+endforeach()
 add_program(inspector system.inspector.inspector_test process QUICK OPTIONS ${test_node})
 add_program(overrides system.overrides.overrides_test process)
 add_program(openapi system.openapi.openapi_test process QUICK OPTIONS ${test_node})
@@ -98,8 +102,9 @@ add_program(guides system.guides.guides_test process)
 add_program(flapping system.churn.flapping_test process)
 add_program(linearizable system.linearizable.linearizable_test process OPTIONS --reads linearizable)
 add_program(linearizable_configs system.linearizable.linearizable_test process OPTIONS --subject configs)
-add_program(process_timed system.process.process_test process QUICK ALONE OPTIONS ${test_node} --timed only)
-add_program(hostile system.hostile.hostile_test process QUICK ALONE)
+add_program(process_timed system.process.process_test process ALONE OPTIONS ${test_node} --timed only)
+add_program(hostile system.hostile.hostile_test process ALONE)
+add_program(hostile_short system.hostile.hostile_test quick ALONE OPTIONS --short)
 add_program(hostile_grpc system.hostile.grpc_hostile_test process ALONE)
 add_program(hostile_transfers system.hostile.transfers_test process ALONE TIMEOUT 900)
 add_program(large_import system.imports.large_test process ALONE)
@@ -135,7 +140,9 @@ add_program(recorded_ai_cluster ${play} OPTIONS --nodes 3 ${ai})
 
 # --- console ---
 
-add_program(console system.console.console_test console QUICK)
+add_program(console system.console.console_test console QUICK OPTIONS --group pages)
+add_program(console_changes system.console.console_test console QUICK OPTIONS --group changes)
+add_program(console_tools system.console.console_test console QUICK OPTIONS --group tools)
 set_tests_properties(console PROPERTIES COST 100) # starts it with the other long tests
 add_program(console_live system.console.live_test console TIMEOUT 1200)
 add_program(console_full system.console.console_test console ALONE TIMEOUT 2400 OPTIONS --full)

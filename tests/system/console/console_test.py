@@ -29,6 +29,12 @@ SDKS = 24
 SHORT = ("page ", "an instance is taken offline", "a change is published to all clients",
          "syntax: a refusing namespace", "rollout: it reaches", "actors: those in trouble", "reference: a call",
          "skills: files", "release: a draft shows", "charts: ", "administrator: ")
+# The parts of a run without --full. Each group can run alone, so that it ends in time on a busy machine.
+GROUPS = {
+    "pages": ("visits", "host-names", "sites"),
+    "changes": ("instances", "configurations", "syntax", "rollouts"),
+    "tools": ("actors", "charts", "ai-resources", "ai-releases", "reference", "administrator"),
+}
 CHANGES = ("instances", "services", "configurations", "syntax", "rollouts")
 ADMINS_CHANGES = ("cluster", "bridges")
 DAILY_USE = ("colleagues", "conflicts", "rivals", "ai", "ai-resources", "ai-releases", "review", "access",
@@ -85,16 +91,18 @@ def test(run):
     elif run.options.full:
         passed = browse_all(run)
     else:
-        parts = ["visits", "host-names", "sites", "instances", "configurations", "syntax", "rollouts", "actors",
-                 "charts", "ai-resources", "ai-releases", "reference", "administrator"]
+        parts = [x for name, group in GROUPS.items() if run.options.group in (None, name) for x in group]
         passed = browse(run, start_single(run), parts, run.options.texts or SHORT)
     PROCESSES.kill_all()
-    passed &= company_users.browse(run, run.options.texts)
+    if run.options.group in (None, "changes"):
+        passed &= company_users.browse(run, run.options.texts)
     check(passed, "tests in the browser")
 
 
 def add_options(parser):
-    parser.add_argument("--full", action="store_true", help="three nodes with very many services, and every action")
+    extent = parser.add_mutually_exclusive_group()
+    extent.add_argument("--full", action="store_true", help="three nodes with very many services, and every action")
+    extent.add_argument("--group", choices=GROUPS, help="only these of the tests that run without --full")
     browser.add_options(parser)
     parser.add_argument("texts", nargs="*", metavar="TEXT", help="only the tests whose names contain this")
 
