@@ -13,8 +13,11 @@ if(TARGET nacre_wire)
   target_compile_definitions(nacre_client_tests PRIVATE NACRE_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 endif()
 # With ccache, the paths of source files are relative to this folder.
-add_test(NAME client_unit COMMAND nacre_client_tests WORKING_DIRECTORY ${CMAKE_BINARY_DIR})
+add_test(NAME client_unit COMMAND nacre_client_tests --test-suite-exclude=timed WORKING_DIRECTORY ${CMAKE_BINARY_DIR})
 set_tests_properties(client_unit PROPERTIES LABELS "client;unit;quick_unit" TIMEOUT 1800)
+# These judge speed, so they could fail on a busy machine.
+add_test(NAME client_unit_timed COMMAND nacre_client_tests --test-suite=timed)
+set_tests_properties(client_unit_timed PROPERTIES LABELS "client;unit" RUN_SERIAL ON TIMEOUT 600)
 
 # Needs a real Nacos, so tests/system/peers/client_test.py runs it.
 add_executable(nacre_client_scenarios core/main.cpp real/configs.cpp real/connections.cpp real/services.cpp)

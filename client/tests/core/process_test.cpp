@@ -53,7 +53,8 @@ double seconds(const std::function<void()>& work) {
 
 } // namespace
 
-TEST_CASE("nothing waits for a server, except the functions that say so") {
+TEST_CASE("nothing waits for a server, except the functions that say so"
+          * doctest::test_suite("timed")) {
   silent_server server;
   CHECK(seconds([&] {
           client registry(server.options());
@@ -67,7 +68,7 @@ TEST_CASE("nothing waits for a server, except the functions that say so") {
         < 0.9);
 }
 
-TEST_CASE("waiting ends in time") {
+TEST_CASE("waiting ends in time" * doctest::test_suite("timed")) {
   silent_server server;
   client registry(server.options().timeout(100ms));
   auto shop = registry.register_instance("shop", 8080);

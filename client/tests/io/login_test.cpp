@@ -130,7 +130,7 @@ TEST_CASE("a refused token is replaced, and the request repeated once") {
   CHECK(!client.closed);
 }
 
-TEST_CASE("tokens are renewed before they expire") {
+TEST_CASE("tokens are renewed before they expire" * doctest::test_suite("timed")) {
   guarded_server server;
   server.lifetime_s = 1;
   connected_client client(server.options());
@@ -141,7 +141,7 @@ TEST_CASE("tokens are renewed before they expire") {
   CHECK(server.logins.size() <= 4);
 }
 
-TEST_CASE("a URL returns the servers, and is asked until it does") {
+TEST_CASE("a URL returns the servers, and is asked until it does" * doctest::test_suite("timed")) {
   std::atomic<int> requests = 0;
   loopback_server server(serve_both(scripted_server::usual_answer, [&](const std::string& x) {
     CHECK(x.starts_with("GET /nacos/serverlist?namespace=a HTTP/1.1\r\n"));

@@ -334,7 +334,8 @@ TEST_CASE("a message of 11 MiB fails only its own call, and one of 9 MiB is acce
 
 // --- setup ---
 
-TEST_CASE("without a setup, requests get code 301 after a delay, and health checks fail") {
+TEST_CASE("without a setup, requests get code 301 after a delay, and health checks fail"
+          * doctest::test_suite("timed")) {
   attacked_node node;
   sdk_client stranger(node.address());
   check_error(stranger.call("InstanceRequest", instance_body("s", "1.1.1.1")), 500, 301);
@@ -549,7 +550,8 @@ TEST_CASE("unexpected responses reach no actor, and expected ones still do") {
   CHECK(node.context->push.acked == 1);
 }
 
-TEST_CASE("if a client's stream ends, its instances are removed immediately") {
+TEST_CASE("if a client's stream ends, its instances are removed immediately"
+          * doctest::test_suite("timed")) {
   attacked_node node;
   for (int way = 0; way < 3; ++way) {
     CAPTURE(way);
@@ -604,7 +606,8 @@ TEST_CASE("thousands of cancelled streams without a setup leave nothing behind")
   connect_fully(client);
 }
 
-TEST_CASE("connections beyond the limits are refused until others are closed") {
+TEST_CASE("connections beyond the limits are refused until others are closed"
+          * doctest::test_suite("timed")) {
   for (bool in_all : {false, true}) {
     CAPTURE(in_all);
     options opts;
@@ -633,7 +636,8 @@ TEST_CASE("connections beyond the limits are refused until others are closed") {
   }
 }
 
-TEST_CASE("a client that acknowledges nothing still gets changes, and delays no other client") {
+TEST_CASE("a client that acknowledges nothing still gets changes, and delays no other client"
+          * doctest::test_suite("timed")) {
   attacked_node node;
   sdk_client deaf(node.address());
   sdk_client writer(node.address());

@@ -695,7 +695,8 @@ TEST_CASE("no server can request a file") {
 
 // --- many ---
 
-TEST_CASE("probes beyond the limit wait in order, and that doesn't count as response time") {
+TEST_CASE("probes beyond the limit wait in order, and that doesn't count as response time"
+          * doctest::test_suite("timed")) {
   target x({});
   std::vector<probe_order> orders;
   for (std::uint64_t i = 0; i < 16; ++i)
