@@ -109,7 +109,7 @@ def test_rpm(run):
         check_plain_service(machine)
         machine.run("systemctl", "enable", "nacre")
         enabled = machine.root / "etc/systemd/system/multi-user.target.wants/nacre.service"
-        machine.run(*rpm, "-U", f"/tmp/{second.name}")
+        check(HINT in machine.run(*rpm, "-U", f"/tmp/{second.name}"), "an upgrade prints the hint too")
         check_equal(machine.run("rpm", "-q", "--queryformat", "%{VERSION}", "nacre"), VERSIONS[1], "version")
         check(enabled.is_symlink(), "the service still starts at boot")
         machine.check_data("after the upgrade")
