@@ -333,7 +333,7 @@ class McpTools(Kit):
 
 
 class Go(Kit):
-    name = "go 2.3.5"
+    name = "go 2.3.6"
     language = "go"
     tools = ("go",)
     inputs = tuple(HERE / "go" / name for name in ("go.mod", "driver.go", "configs.go"))
@@ -343,6 +343,7 @@ class Go(Kit):
     missing_config = ""
     drops_notifications_for_s = 1
     is_back_within_s = 10
+    empty_lists_after_restart = 1
     variants = {"accepting-empty": {"DRIVER_ACCEPTS_EMPTY_LISTS": "1"}}
 
     def install_commands(self):
@@ -362,6 +363,7 @@ class Go11(Go):
     inputs = (HERE / "go1/go.mod", HERE / "go1/driver.go")
     protocol = "http"
     is_tested_with_configs = False
+    empty_lists_after_restart = 0
     variants = {}
 
 

@@ -920,8 +920,8 @@ ALL = (
         "grpc",
     ),
     ("a change during a subscription isn't lost", follows_a_change_during_its_subscription, "java 2.5.1"),
-    ("subscriptions to absent providers don't delay a provider's return", registers_again_without_delay, "go 2.3.5"),
-    ("a node's list replaces one that was cached from another server", replaces_its_cached_list, "go 2.3.5"),
+    ("subscriptions to absent providers don't delay a provider's return", registers_again_without_delay, "go 2.3.6"),
+    ("a node's list replaces one that was cached from another server", replaces_its_cached_list, "go 2.3.6"),
     ("a node's list replaces one that was cached from another server", replaces_its_cached_list, "python 3.2.0"),
 )
 
