@@ -8,7 +8,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <dubbo.version>3.3.7</dubbo.version>
+    <dubbo.version>3.3.8</dubbo.version>
     <nacos.version>2.5.1</nacos.version>
     <!-- Set by the caller: nothing is built inside the source tree. -->
     <stacks.build>${java.io.tmpdir}/nacre-stacks-dubbo</stacks.build>
