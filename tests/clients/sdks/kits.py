@@ -368,7 +368,7 @@ class Go11(Go):
 
 
 class Rust(Kit):
-    name = "rust 0.8.0"
+    name = "rust 0.8.3"
     language = "rust"
     tools = ("cargo",)
     inputs = tuple(HERE / "rust" / x for x in ("Cargo.toml", "src/main.rs", "src/configs.rs"))
