@@ -168,7 +168,7 @@ target_compile_definitions(
             BOOST_ASIO_DISABLE_CO_AWAIT)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   target_compile_options(nacre_flags INTERFACE -Wno-gnu-zero-variadic-macro-arguments)
-  # clang also reports what the templates of Beast and libstdc++ 12 use. scripts/lint asks g++ instead.
+  # clang also reports what the templates of Beast use. scripts/lint asks g++ instead.
   target_compile_options(nacre_flags INTERFACE -Wno-deprecated-declarations)
 endif()
 
