@@ -54,11 +54,10 @@ def cli_driver(kit, addresses, folder):
 
 DRIVERS = {
     kits.Java31: [java_driver("AiDriver")],
-    kits.Java33: [java_driver("AiDriver")],
+    kits.Java33: [java_driver("AiDriver"), java_driver("ListeningDriver")],
     kits.Python32: [python_driver("python/ai_driver.py")],
     kits.McpTools: [python_driver("python/mcp_tools_driver.py")],
     kits.Java32ForSkills: [java_driver("LoadingDriver"), java_driver("MaintainerDriver")],
-    kits.Java33ForSkills: [java_driver("ListeningDriver")],
     kits.NacosCli: [cli_driver],
 }
 
@@ -136,10 +135,9 @@ def run_drivers(run, kit):
 
 def drive(kit, command, nodes, folder, log):
     password = secrets.token_hex(8)
-    can_log_in = not isinstance(kit, (kits.Java33, kits.Java33ForSkills))  # their modules for logins are older
-    settings = [AUTH_ON] if can_log_in else []
+    settings = [AUTH_ON]
     start_cluster(nodes, settings, password)
-    login = {"DRIVER_USER": USER if can_log_in else "", "DRIVER_PASSWORD": password}
+    login = {"DRIVER_USER": USER, "DRIVER_PASSWORD": password}
     driver = PROCESSES.start(command, env={**os.environ, "HOME": str(folder), **login}, text=True,
                              stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log)
     limit = threading.Timer(DRIVER_TIMEOUT_S, driver.kill)

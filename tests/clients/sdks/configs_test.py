@@ -142,7 +142,7 @@ def test(run):
         watches(client, own, nodes[2], f"app{kit.version}")
         sees_its_gray_version(client, own, nodes[2], f"gray{kit.version}")
         reports_metrics(kit.version, own, nodes[2], f"gray{kit.version}")
-        if kit.version == "3.3.0":
+        if isinstance(kit, kits.Java33):
             keeps_unchanged_content(client, own, "unchanged")
         PROCESSES.end(client.process)
         print(f"{kit.name}: passed", flush=True)

@@ -186,38 +186,24 @@ class Java31(GrpcJava):
 
 
 class Java33(GrpcJava):
-    """Only ai_test.py uses it."""
+    """Only ai_test.py and configs_test.py use it."""
 
-    version = "3.3.0"
+    version = "3.3.2"
     name = f"java {version}"
-    inputs = (HERE / "java-configs/pom.xml", *sorted(HERE.glob("java-configs/*.java")))
+    inputs = (HERE / "java-configs/pom.xml", HERE / "java-configs/ConfigDriver.java")
 
 
-class JavaForSkills(GrpcJava):
-    """Only ai_test.py uses it, and compiles its own drivers."""
+class Java32ForSkills(GrpcJava):
+    """The SDK in AgentScope 2.0, and the maintainer client in HiMarket.
+    Only ai_test.py uses it, and compiles its own drivers."""
 
+    version = "3.2.1-2026.03.30"
+    name = f"java {version}"
     inputs = (HERE / "java-skills/pom.xml",)
 
     def install_commands(self):
         settings = [f"-Dnacos.client.version={self.version}", f"-Dinterop.build={self.folder}"]
         yield ["mvn", "-B", "-q", "-f", str(self.inputs[0]), *settings, "dependency:copy-dependencies"]
-
-
-class Java32ForSkills(JavaForSkills):
-    """The SDK in AgentScope 2.0, and the maintainer client in HiMarket."""
-
-    version = "3.2.1-2026.03.30"
-    name = f"java {version}"
-
-
-class Java33ForSkills(JavaForSkills):
-    version = "3.3.0"
-    name = f"java {version} for skills"
-    inputs = (*JavaForSkills.inputs, HERE / "java-configs/RequestIdHttpClientRequestInterceptor.java")
-
-    def install_commands(self):
-        yield from super().install_commands()
-        yield ["javac", "-cp", "dependency/*", "-d", "classes", str(self.inputs[1])]
 
 
 class NacosCli(Kit):

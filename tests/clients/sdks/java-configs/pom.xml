@@ -11,9 +11,25 @@
     <!-- Both are set by the caller; nothing is built inside the source tree. -->
     <nacos.client.version>3.1.1</nacos.client.version>
     <interop.build>${java.io.tmpdir}/nacre-interop-java-configs</interop.build>
-    <!-- The modules for addresses, logins and logs. Those of 3.3.0 could not be resolved. -->
-    <nacos.modules.version>3.1.1</nacos.modules.version>
+    <!-- The modules for addresses, logins and logs. -->
+    <nacos.modules.version>${nacos.client.version}</nacos.modules.version>
   </properties>
+
+  <profiles>
+    <!-- The modules of 3.3.2 could not be resolved. -->
+    <profile>
+      <id>with-earlier-modules</id>
+      <activation>
+        <property>
+          <name>nacos.client.version</name>
+          <value>3.3.2</value>
+        </property>
+      </activation>
+      <properties>
+        <nacos.modules.version>3.3.1</nacos.modules.version>
+      </properties>
+    </profile>
+  </profiles>
 
   <dependencyManagement>
     <dependencies>
@@ -25,11 +41,6 @@
       <dependency>
         <groupId>com.alibaba.nacos</groupId>
         <artifactId>nacos-encryption-plugin</artifactId>
-        <version>${nacos.modules.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.alibaba.nacos</groupId>
-        <artifactId>nacos-logback-adapter-12</artifactId>
         <version>${nacos.modules.version}</version>
       </dependency>
       <dependency>

@@ -7,11 +7,21 @@
 
   <properties>
     <!-- Both are set by the caller; nothing is built inside the source tree. -->
-    <nacos.client.version>3.3.0</nacos.client.version>
+    <nacos.client.version>3.2.1-2026.03.30</nacos.client.version>
     <interop.build>${java.io.tmpdir}/nacre-interop-java-skills</interop.build>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>com.alibaba.nacos</groupId>
+      <artifactId>nacos-client</artifactId>
+      <version>${nacos.client.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.alibaba.nacos</groupId>
+      <artifactId>nacos-maintainer-client</artifactId>
+      <version>${nacos.client.version}</version>
+    </dependency>
     <!-- For the log of a test that fails. -->
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -19,63 +29,6 @@
       <version>2.0.20</version>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <id>with-maintainer-client</id>
-      <activation>
-        <property>
-          <name>nacos.client.version</name>
-          <value>!3.3.0</value>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>com.alibaba.nacos</groupId>
-          <artifactId>nacos-client</artifactId>
-          <version>${nacos.client.version}</version>
-        </dependency>
-        <dependency>
-          <groupId>com.alibaba.nacos</groupId>
-          <artifactId>nacos-maintainer-client</artifactId>
-          <version>${nacos.client.version}</version>
-        </dependency>
-      </dependencies>
-    </profile>
-    <!-- The modules of 3.3.0 could not be resolved. The Pig project has built those of 3.2.4. -->
-    <profile>
-      <id>with-modules-of-pig</id>
-      <activation>
-        <property>
-          <name>nacos.client.version</name>
-          <value>3.3.0</value>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>com.alibaba.nacos</groupId>
-          <artifactId>nacos-client</artifactId>
-          <version>3.3.0</version>
-          <exclusions>
-            <exclusion>
-              <groupId>com.alibaba.nacos</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>io.github.pig-mesh.nacos</groupId>
-          <artifactId>nacos-client-basic</artifactId>
-          <version>3.2.4</version>
-        </dependency>
-        <dependency>
-          <groupId>io.github.pig-mesh.nacos</groupId>
-          <artifactId>nacos-encryption-plugin</artifactId>
-          <version>3.2.4</version>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 
   <build>
     <directory>${interop.build}</directory>
