@@ -51,7 +51,7 @@ class GrpcIo(kits.Python):
 
 
 class Tonic(kits.Kit):
-    name = "tonic 0.14.11"
+    name = "tonic 0.14.12"
     language = "rust"
     tools = ("cargo",)
     inputs = (HERE / "rust/Cargo.toml", HERE / "rust/src/main.rs")
