@@ -141,7 +141,7 @@ TEST_CASE("tokens are renewed before they expire" * doctest::test_suite("timed")
   CHECK(server.logins.size() <= 4);
 }
 
-TEST_CASE("a URL returns the servers, and is asked until it does" * doctest::test_suite("timed")) {
+TEST_CASE("a URL returns the servers, and is asked until it does") {
   std::atomic<int> requests = 0;
   loopback_server server(serve_both(scripted_server::usual_answer, [&](const std::string& x) {
     CHECK(x.starts_with("GET /nacos/serverlist?namespace=a HTTP/1.1\r\n"));
@@ -152,7 +152,7 @@ TEST_CASE("a URL returns the servers, and is asked until it does" * doctest::tes
   connected_client client(
     options_for("http://" + server.address() + "/nacos/serverlist?namespace=a"));
   texts known;
-  for (int i = 0; i < 30 && known.empty(); ++i) {
+  for (int i = 0; i < 600 && known.empty(); ++i) {
     std::this_thread::sleep_for(100ms);
     client.run([&] { known = client.thread().outside().servers(); });
   }

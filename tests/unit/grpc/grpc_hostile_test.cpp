@@ -334,8 +334,8 @@ TEST_CASE("a message of 11 MiB fails only its own call, and one of 9 MiB is acce
 
 // --- setup ---
 
-TEST_CASE("without a setup, requests get code 301 after a delay, and health checks fail"
-          * doctest::test_suite("timed")) {
+/// @returns how long the refusal took
+static std::chrono::steady_clock::duration check_requests_without_a_setup() {
   attacked_node node;
   sdk_client stranger(node.address());
   check_error(stranger.call("InstanceRequest", instance_body("s", "1.1.1.1")), 500, 301);
@@ -345,9 +345,15 @@ TEST_CASE("without a setup, requests get code 301 after a delay, and health chec
   check_success(stranger.call("ServerCheckRequest", "not even read"), "ServerCheckResponse");
   auto began = std::chrono::steady_clock::now();
   check_error(stranger.call("InstanceRequest", instance_body("s", "1.1.1.1")), 500, 301);
-  auto took = std::chrono::steady_clock::now() - began;
-  CHECK(took >= 450ms);
-  CHECK(took < 2s);
+  return std::chrono::steady_clock::now() - began;
+}
+
+TEST_CASE("without a setup, requests get code 301 after a delay, and health checks fail") {
+  CHECK(check_requests_without_a_setup() >= 450ms);
+}
+
+TEST_CASE("the wait for a setup is short" * doctest::test_suite("timed")) {
+  CHECK(check_requests_without_a_setup() < 2s);
 }
 
 TEST_CASE("requests that arrive before the setup wait for it") {
@@ -550,8 +556,9 @@ TEST_CASE("unexpected responses reach no actor, and expected ones still do") {
   CHECK(node.context->push.acked == 1);
 }
 
-TEST_CASE("if a client's stream ends, its instances are removed immediately"
-          * doctest::test_suite("timed")) {
+/// @returns how long the slowest removal took
+static std::chrono::steady_clock::duration check_ends_of_streams() {
+  std::chrono::steady_clock::duration slowest{};
   attacked_node node;
   for (int way = 0; way < 3; ++way) {
     CAPTURE(way);
@@ -568,13 +575,21 @@ TEST_CASE("if a client's stream ends, its instances are removed immediately"
       client->disconnect();
     else
       client.reset();
-    CHECK(node.eventually([&] { return node.context->naming.instances == 1; }, 2s));
-    CHECK(std::chrono::steady_clock::now() - began < 2s);
+    CHECK(node.eventually([&] { return node.context->naming.instances == 1; }));
+    slowest = std::max(slowest, std::chrono::steady_clock::now() - began);
     if (way == 0)
       CHECK(client->ended());
     if (way < 2) // the TCP connection is still open, but not registered
       check_error(client->call("InstanceRequest", instance_body("s0", "1.1.1.1")), 500, 301);
   }
+  return slowest;
+}
+
+TEST_CASE("if a client's stream ends, its instances are removed") { check_ends_of_streams(); }
+
+TEST_CASE("the instances of an ended stream are removed immediately"
+          * doctest::test_suite("timed")) {
+  CHECK(check_ends_of_streams() < 2s);
 }
 
 TEST_CASE("a client that was asked to move leaves nothing behind") {
@@ -606,8 +621,9 @@ TEST_CASE("thousands of cancelled streams without a setup leave nothing behind")
   connect_fully(client);
 }
 
-TEST_CASE("connections beyond the limits are refused until others are closed"
-          * doctest::test_suite("timed")) {
+/// @returns how long the slowest refusal took
+static std::chrono::steady_clock::duration check_limits_of_connections() {
+  std::chrono::steady_clock::duration slowest{};
   for (bool in_all : {false, true}) {
     CAPTURE(in_all);
     options opts;
@@ -626,7 +642,7 @@ TEST_CASE("connections beyond the limits are refused until others are closed"
       auto began = std::chrono::steady_clock::now();
       CHECK(fourth.call(health, "{}").type.empty());
       CHECK(fourth.status.error_code() == grpc::StatusCode::UNAVAILABLE);
-      CHECK(std::chrono::steady_clock::now() - began < 450ms); // don't wait for a setup
+      slowest = std::max(slowest, std::chrono::steady_clock::now() - began);
       CHECK(node.context->connections.table.size() == 3);
     }
     second.reset();
@@ -634,6 +650,16 @@ TEST_CASE("connections beyond the limits are refused until others are closed"
     sdk_client fourth(node.address());
     connect_fully(fourth);
   }
+  return slowest;
+}
+
+TEST_CASE("connections beyond the limits are refused until others are closed") {
+  check_limits_of_connections();
+}
+
+TEST_CASE("a connection beyond the limits doesn't wait for a setup"
+          * doctest::test_suite("timed")) {
+  CHECK(check_limits_of_connections() < 450ms);
 }
 
 TEST_CASE("a client that acknowledges nothing still gets changes, and delays no other client"
