@@ -12,13 +12,15 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND NOT NACRE_ARCH)
   string(APPEND CMAKE_CXX_FLAGS " --no-default-config \"--gcc-install-dir=${gcc_folder}\"")
 endif()
 
+# The library of a build folder changes with the PATH, so earlier results don't count.
+unset(HAS_LIBSTDCXX_16 CACHE)
+unset(OVERLOOKS_MONOTONIC_WAITS CACHE)
 include(CheckCXXSourceCompiles)
 check_cxx_source_compiles("
   #include <version>
   static_assert(_GLIBCXX_RELEASE >= 16);
   int main() {}" HAS_LIBSTDCXX_16)
 if(NOT HAS_LIBSTDCXX_16)
-  unset(HAS_LIBSTDCXX_16 CACHE) # so that the next run checks again
   message(FATAL_ERROR "nacre needs the standard library of GCC 16 or newer. Put that g++ first on the PATH")
 endif()
 
