@@ -374,7 +374,7 @@ def clock_library(options, folder):
     # A sanitizer wants to be what is loaded first.
     library = None if is_sanitized(options.nacre) else built_library(folder)
     if library is None:
-        print("no clock is stepped: there is no C compiler here, or the node is sanitized")
+        not_judged("steps of the clock: there is no C compiler here, or the node is sanitized")
     return library
 
 
