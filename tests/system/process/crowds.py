@@ -1,5 +1,6 @@
 """Many clients at the same moment, as after a failure, and the threads that serve them."""
 
+import itertools
 import os
 import pathlib
 import re
@@ -35,7 +36,8 @@ def test_clients_of_a_long_changing_list_see_their_own_registrations(node):
         clients = list(pool.map(arrive, range(ARRIVING)))
     for sdk in clients[::len(ways)]:
         wait_for(lambda: len(sdk.pushed() or []) == LISTED + ARRIVING, "the subscriber has the full list")
-        times = [x["lastRefTime"] for x in sdk.pushes()]
+        # The node repeats a push that a busy client acknowledges too late.
+        times = [x["lastRefTime"] for x, _ in itertools.groupby(sdk.pushes())]
         check_equal(times, sorted(set(times)), "times of its pushes")
 
 
