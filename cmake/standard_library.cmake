@@ -29,7 +29,7 @@ if(NACRE_SANITIZE)
   execute_process(COMMAND g++ -print-file-name=libstdc++.so OUTPUT_VARIABLE shared OUTPUT_STRIP_TRAILING_WHITESPACE)
   file(REAL_PATH "${shared}" shared)
   cmake_path(GET shared PARENT_PATH CMAKE_BUILD_RPATH)
-else()
+elseif(NOT NACRE_ARCH) # with these options, clang would link the static binary with a shared glibc
   string(APPEND CMAKE_EXE_LINKER_FLAGS " -static-libstdc++ -static-libgcc")
 endif()
 
