@@ -21,8 +21,6 @@ constexpr std::uint16_t server_first_ports[] = {21, 22, 25, 110, 143, 587, 3306,
 /// Envoy rejects its own listener if an entry has the same port.
 constexpr std::uint16_t sidecar_ports[] = {15'000, 15'001, 15'006, 15'008, 15'020, 15'021, 15'090};
 
-bool is_among(const auto& all, const auto& x) { return std::ranges::contains(all, x); }
-
 /// Empty if the instance has none.
 std::string_view value_of(const service_target& x, std::string_view key) {
   auto* value = find_metadata(x.metadata, key);
@@ -90,8 +88,10 @@ port_protocols protocols_of(const istio_rules& rules, const service_targets& ins
   auto all = protocols_by_majority(rules, callable, usual);
   all.merge(protocols_by_majority(rules, instances, usual));
   for (auto& [port, protocol] : all) {
-    bool would_block = is_among(server_first_ports, port) && !rules.http_ports.contains(port);
-    if (is_among(routed_by_host, protocol) && (would_block || is_among(sidecar_ports, port)))
+    bool would_block =
+      std::ranges::contains(server_first_ports, port) && !rules.http_ports.contains(port);
+    if (std::ranges::contains(routed_by_host, protocol)
+        && (would_block || std::ranges::contains(sidecar_ports, port)))
       protocol = "tcp";
   }
   return all;
@@ -120,7 +120,7 @@ void choose_safe_ports(istio_ports& chosen, const istio_rules& rules,
       if (!seen.insert(port).second)
         continue;
       auto protocol = chosen.protocols.at(port);
-      if (is_among(routed_by_address, protocol) && chosen.address.empty())
+      if (std::ranges::contains(routed_by_address, protocol) && chosen.address.empty())
         chosen.left_out.push_back(port);
       else if (auto& ports = chosen.published[protocol]; ports.size() < istio_ports_max)
         ports.insert(port);
