@@ -1,8 +1,11 @@
 """What the scripts do on a person's own machine.
 
-Each test has a copy of the scripts. Programs that only record their calls replace apt, sudo and the build."""
+Each test has a copy of the scripts. Programs that only record their calls replace apt, sudo and the build.
+The tests of the build folder configure a small project with the real CMake and g++."""
 
+import os
 import re
+import shlex
 import shutil
 import socket
 import sys
@@ -10,10 +13,19 @@ import sys
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Unavailable, check, check_equal
 from tests.harness.linux import has_own_network
-from tests.harness.program import ROOT, main
+from tests.harness.program import ROOT, main, require
 from tests.system.package.stand_in import Machine
 
 SERVERS = ("mariadb", "mysql", "nginx", "slapd", "postgresql", "prometheus", "samba", "haproxy", "etcd", "bind9")
+# Only looks for the tools as nacre does, and prints what it has found.
+SMALL_PROJECT = """cmake_minimum_required(VERSION 4.4)
+project(small LANGUAGES CXX)
+include("{root}/cmake/standard_library.cmake")
+{searches}
+get_directory_property(definitions COMPILE_DEFINITIONS)
+message(NOTICE "found: ${{CMAKE_CXX_COMPILER}} ${{NODE}} ${{NPM}} ${{definitions}}")
+add_custom_target(nacre)
+"""
 
 
 def test_a_conflict_stops_the_installation(machine):
@@ -70,6 +82,51 @@ def test_a_build_without_the_console_needs_no_node(machine):
     for name in ("node", "npm", "python3"):
         (machine.programs / name).unlink()
     machine.call("tools", "node", WEB_CONSOLE="OFF")
+
+
+def use_real_cmake(machine):
+    """`scripts/build` then configures the small project. The real g++ gets the headers of `install_library`."""
+    require("cmake", "ninja", "g++")
+    for name in ("cmake", "ninja"):
+        machine.replace(f"bin/{name}", f'exec {shlex.quote(shutil.which(name))} "$@"')
+    library = shlex.quote(str(machine.root / "library"))
+    machine.replace("bin/g++", f'PATH={shlex.quote(os.environ["PATH"])} exec g++ -I {library} "$@"')
+    for path in ("scripts/build", "CMakePresets.json"):
+        shutil.copy(ROOT / path, machine.root / path)
+    searches = re.findall(r"find_program\(.*\)", (ROOT / "http/console/CMakeLists.txt").read_text())
+    (machine.root / "CMakeLists.txt").write_text(SMALL_PROJECT.format(root=ROOT, searches="\n".join(searches)))
+
+
+def install_library(machine, release, has_monotonic_waits):
+    folder = machine.root / "library"
+    folder.mkdir(exist_ok=True)
+    (folder / "version").write_text(f"#define _GLIBCXX_RELEASE {release}\n")
+    waits = "#define _GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT 1\n" if has_monotonic_waits else ""
+    (folder / "condition_variable").write_text(f"#include <pthread.h>\n{waits}")
+
+
+def test_a_build_folder_follows_the_tools_on_the_path(machine):
+    use_real_cmake(machine)
+    install_library(machine, 16, has_monotonic_waits=True)
+    newer = machine.root / "newer"
+    newer.mkdir()
+    for name in ("g++", "node", "npm"):
+        shutil.copy(machine.programs / name, newer)
+    for folder, rebuilds in ((machine.programs, True), (newer, True), (newer, False)):
+        text = machine.call("build", "node", CXX="g++", PATH=f"{folder}:{machine.programs}")
+        check(f"found: {folder}/g++ {folder}/node {folder}/npm" in text, text)
+        check_equal("Rebuilding" in text, rebuilds, f"a rebuild in {text!r}")
+
+
+def test_a_build_folder_checks_the_standard_library_again(machine):
+    use_real_cmake(machine)
+    for has_monotonic_waits in (True, False):
+        install_library(machine, 16, has_monotonic_waits)
+        text = machine.call("build", "node", CXX="g++")
+        check_equal("COND_CLOCKWAIT=1" in text, not has_monotonic_waits, f"the build's own definition in {text!r}")
+    install_library(machine, 12, has_monotonic_waits=True)
+    text = machine.call("build", "node", CXX="g++", status=1)
+    check("needs the standard library of GCC 16" in text, text)
 
 
 def test_longer_stages_warn_first(machine):
