@@ -159,6 +159,14 @@ def test_only_a_few_downloads_run_at_the_same_time(node):
     node.stop()
 
 
+def test_the_time_limit_frees_the_place_of_a_stalled_download(node):
+    node.start(settings=["nacre.http.write-timeout-ms=3000"])  # shorter, because the test waits for it
+    fill(node, 12)
+    stalled = [start_download(node) for _ in range(4)]
+    check_equal([x.status for x in stalled], [200] * 4, "the answers")
+    wait_for(lambda: start_download(node).status == 200, "a place is free")
+
+
 @timed
 def test_the_time_limit_ends_a_stalled_download_but_not_a_long_one(node):
     node.start(settings=["nacre.http.write-timeout-ms=3000"])

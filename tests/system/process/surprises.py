@@ -5,7 +5,7 @@ import pty
 import subprocess
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
-from tests.harness.commands import run
+from tests.harness.commands import Command, run
 from tests.harness.nodes import AUTH_ON
 from tests.harness.processes import PROCESSES
 from tests.harness.proxy import Proxy
@@ -155,6 +155,19 @@ def test_a_publish_behind_a_failing_proxy_reports_what_it_knows(node):
     node.stop()
     error = run(node, "configs", "publish", "a", "--type", "json", text="{}", status=1)
     check("can't be reached" in error, f"a write that was never sent: {error}")
+
+
+def test_a_publish_that_loses_its_connection_reports_what_it_knows(node):
+    node.start()
+    file = node.folder / "routes.yaml"
+    file.write_text("{}")
+    for more, wanted in ((["--type", "json"], "may still take effect"), ([], "can't be reached")):
+        proxy = Proxy(node.port)
+        proxy.delay(10 * TIMEOUT_S)
+        command = Command(node, "configs", "publish", file.name, file, "--timeout", TIMEOUT_S, *more, server=proxy.url)
+        wait_for(lambda: proxy.hits, "the request has arrived")
+        proxy.cut()
+        check(wanted in command.ends(1).errors(), str(command))
 
 
 @timed
