@@ -662,9 +662,8 @@ TEST_CASE("a connection beyond the limits doesn't wait for a setup"
   CHECK(check_limits_of_connections() < 450ms);
 }
 
-TEST_CASE("a client that acknowledges nothing still gets changes, and delays no other client"
-          * doctest::test_suite("timed")) {
-  attacked_node node;
+static void check_pushes_to_a_deaf_client(options opts, std::chrono::milliseconds limit) {
+  attacked_node node(std::move(opts));
   sdk_client deaf(node.address());
   sdk_client writer(node.address());
   connect_fully(deaf);
@@ -672,9 +671,9 @@ TEST_CASE("a client that acknowledges nothing still gets changes, and delays no 
   for (auto* x : {&deaf, &node.bystander})
     check_success(x->call("SubscribeServiceRequest", R"({"serviceName":"s","subscribe":true})"),
                   "SubscribeServiceResponse");
-  auto hears_of = [](sdk_client& x, const std::string& ip) {
-    auto end = std::chrono::steady_clock::now() + 2s;
-    while (auto message = x.next(2s)) {
+  auto hears_of = [limit](sdk_client& x, const std::string& ip) {
+    auto end = std::chrono::steady_clock::now() + limit;
+    while (auto message = x.next(limit)) {
       if (message->body.find('"' + ip + '"') != message->body.npos)
         return true;
       if (std::chrono::steady_clock::now() > end)
@@ -688,6 +687,18 @@ TEST_CASE("a client that acknowledges nothing still gets changes, and delays no 
     CHECK(hears_of(node.bystander, ip));
     CHECK(hears_of(deaf, ip));
   }
+}
+
+TEST_CASE("a client that acknowledges nothing still gets changes") {
+  // No change may arrive as a repeated push, and on a busy machine no client may count as silent.
+  options opts;
+  opts.connections.push_ack_timeout = std::chrono::hours(1);
+  opts.connections.detect_after = std::chrono::hours(1);
+  check_pushes_to_a_deaf_client(opts, 60s);
+}
+
+TEST_CASE("a client that acknowledges nothing delays no push" * doctest::test_suite("timed")) {
+  check_pushes_to_a_deaf_client({}, 2s);
 }
 
 TEST_CASE("a client that doesn't read its stream still notices that the node has closed it") {

@@ -695,6 +695,17 @@ TEST_CASE("no server can request a file") {
 
 // --- many ---
 
+TEST_CASE("probes beyond the limit don't overtake a slow one, or each other") {
+  target x({});
+  std::vector<probe_order> orders;
+  for (auto& checker : {http_check(), tcp_check(), tcp_check(), tcp_check()})
+    orders.push_back(order_of(orders.size(), x.ip(), x.port(), checker));
+  auto answers = ask(std::move(orders), 1);
+  REQUIRE(answers.size() == 4);
+  for (std::uint64_t i = 0; i < 4; ++i)
+    CHECK(answers[i].number == i);
+}
+
 TEST_CASE("probes beyond the limit wait in order, and that doesn't count as response time"
           * doctest::test_suite("timed")) {
   target x({});
