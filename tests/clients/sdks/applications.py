@@ -3,6 +3,8 @@
 import collections
 import http.client
 import http.server
+import socket
+import socketserver
 import threading
 import time
 
@@ -15,9 +17,10 @@ SERVICE = {"service": "orders", "group": "DEFAULT_GROUP"}
 CALL_EVERY_S = 0.02
 
 
-def start_sdk(run, kit, nodes, log, variables=None):
+def start_sdk(run, kit, nodes, log, variables=None, host=None):
     client = Client(log)
-    client.start(kit, ",".join(x.address for x in nodes), "public", run.new_folder("home"), variables=variables)
+    servers = ",".join(x.address for x in nodes)
+    client.start(kit, servers, "public", run.new_folder("home"), variables=variables, host=host)
     wait_for(lambda: "answer" in client.ask("services", **SERVICE, page=1, size=1), f"{kit.name} is connected")
     return client
 
@@ -32,13 +35,28 @@ class Handler(http.server.BaseHTTPRequestHandler):
         pass
 
 
-class Provider:
-    """Each start is a new version at the same address. It responds with its `identity`."""
+class Server(socketserver.TCPServer):
+    """Uses a given socket, which may belong to another network namespace."""
 
-    def __init__(self, run, kit, nodes):
+    allow_reuse_address = True
+
+    def __init__(self, address, listener):
+        super().__init__(address, Handler, bind_and_activate=False)
+        self.socket.close()
+        self.socket = listener
+        self.server_bind()
+        self.server_activate()
+
+
+class Provider:
+    """Each start is a new version at the same address. It responds with its `identity`.
+    On a `host` of a `Network`, it has that host's address."""
+
+    def __init__(self, run, kit, nodes, host=None):
         self.kit, self.log = kit, run.log(f"provider-{kit.folder.name}")
-        self.start_sdk = lambda: start_sdk(run, kit, nodes, self.log)
-        self.ip, self.port = "127.0.0.1", PORTS.take()
+        self.start_sdk = lambda: start_sdk(run, kit, nodes, self.log, host=host)
+        self.new_socket = host.socket if host else socket.socket
+        self.ip, self.port = host.address if host else "127.0.0.1", PORTS.take()
         self.address = f"{self.ip}:{self.port}"
         self.version = 0
 
@@ -49,7 +67,7 @@ class Provider:
     def start(self):
         self.version += 1
         self.client = self.start_sdk()
-        self.server = http.server.HTTPServer((self.ip, self.port), Handler)
+        self.server = Server((self.ip, self.port), self.new_socket())
         self.server.identity = self.identity
         threading.Thread(target=self.server.serve_forever, args=(CALL_EVERY_S,), daemon=True).start()
         answer = self.client.call("register", **SERVICE, ip=self.ip, port=self.port, cluster="DEFAULT", weight=1.0,
@@ -66,9 +84,9 @@ class Provider:
 class Consumer:
     """Calls the instances in the subscribed list of its SDK in turn. It never repeats a failed call."""
 
-    def __init__(self, run, kit, nodes, variables=None):
+    def __init__(self, run, kit, nodes, variables=None, host=None):
         self.kit, self.log = kit, run.log(f"consumer-{kit.folder.name}")
-        self.client = start_sdk(run, kit, nodes, self.log, variables)
+        self.client = start_sdk(run, kit, nodes, self.log, variables, host)
         self.client.call("subscribe", **SERVICE)
         self.calls = 0
         # Counts by the identity of the provider, and by the reason.
