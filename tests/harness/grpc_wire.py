@@ -307,10 +307,10 @@ SETUP = {
 }
 
 
-async def connect(port, host="127.0.0.1", **options):
+async def connect(port, host="127.0.0.1", source=None, **options):
     """A TCP connection that has said that it speaks HTTP/2, and no more."""
     loop = asyncio.get_running_loop()
-    made = loop.create_connection(lambda: Connection(**options), host, port)
+    made = loop.create_connection(lambda: Connection(**options), host, port, local_addr=source and (source, 0))
     return (await asyncio.wait_for(made, LIMIT_S))[1]
 
 

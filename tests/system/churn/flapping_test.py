@@ -7,6 +7,7 @@ answer to its registration until it begins to drop."""
 
 import asyncio
 import collections
+import ipaddress
 import json
 import random
 import re
@@ -31,6 +32,8 @@ TERM_TICKS = round(TERM_S / TICK_S)
 SETTINGS = ["nacre.grpc.setup-patience-ms=60000"]
 SHOWN_MAX = 20
 IP = re.compile(rb'"ip":"([\d.]+)"')
+# Each client connects from the address of its instance. Otherwise, the node would take their closes for a proxy's.
+FIRST_IP = ipaddress.IPv4Address("127.1.0.0")
 WAYS = ("close", "reset", "cancel_stream", "close_half", "deregister")
 
 
@@ -91,7 +94,7 @@ class Churn:
         await asyncio.sleep(self.rng.random() * 3)
         while not self.stopping.is_set():
             self.lives += 1
-            ip = "10." + ".".join(str(self.lives >> shift & 255) for shift in (16, 8, 0))
+            ip = str(FIRST_IP + self.lives)
             try:
                 await self.live_once(ip, self.lives % SERVICES)
             except (CallFailed, OSError) as error:
@@ -100,7 +103,7 @@ class Churn:
 
     async def live_once(self, ip, service):
         self.begun.add(ip)
-        x = await connect_sdk(self.node.sdk_port)
+        x = await connect_sdk(self.node.sdk_port, source=ip)
         kind, body = await x.call("InstanceRequest", registration(f"flap-{service}", ip))
         if kind != "InstanceResponse" or not body["success"]:
             x.close()
