@@ -62,6 +62,26 @@ def test_numbers_and_booleans_become_strings(run):
         check_equal([x["localServerConfig"], tool["inputSchema"]], [{"port": 80}, SCHEMA], "what has no declared type")
 
 
+def test_declared_fields_that_are_null_are_omitted(run):
+    node = started(run)
+    tool = {"name": "a", "inputSchema": {"type": "object", "default": None, "properties": {"days": {"const": None}}}}
+    files = [{"uri": "file:///a", "annotations": None}]
+    data_of(store_server(node, "POST", "weather", protocol="stdio",
+                         tools={"tools": [tool], "toolsMeta": None, "securitySchemes": None},
+                         form={"resourceSpecification": {"resources": files, "resourceTemplates": None}}))
+    for x in servers_of(node):
+        check_equal([x["toolSpec"], x["resourceSpec"]], [{"tools": [tool]}, {"resources": files}], "the parts")
+
+
+def test_resources_that_are_not_lists_are_refused(run):
+    node = started(run)
+    for field, value in {"resources": {"uri": "file:///a"}, "resourceTemplates": "text"}.items():
+        status, text = store_server(node, "POST", "weather", protocol="stdio",
+                                    form={"resourceSpecification": {field: value}})
+        check(status == 400 and f"`resourceSpecification.{field}` must be" in text, f"{field}: {status} {text}")
+    check_equal(configs(node), {}, "what is stored")
+
+
 def test_other_shapes_are_refused(run):
     node = started(run)
     for field, (status, text) in {

@@ -6,8 +6,9 @@ import sys
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
-from tests.harness.nodes import CONFIGS, start_all
+from tests.harness.nodes import CONFIGS, list_together, start_all
 from tests.harness.program import main
+from tests.system.process.warm_up import check_answers
 
 READINESS = "/nacos/v1/console/health/readiness"
 # More than the log entries that the elections of the other nodes add.
@@ -81,6 +82,36 @@ def test_a_node_keeps_changes_that_the_others_lost_to_an_old_copy(run):
     check(b"confirmed" in copy.read_bytes(), "the backup has the confirmed change")
     current.start()
     await_content(current, "last")
+
+
+def test_only_a_new_cluster_answers_that_a_service_is_empty_while_it_warms_up(run):
+    *keepers, lost = nodes = run.cluster()
+    start(nodes, same_data=False)
+    for node in nodes:
+        check_answers(node, "shop", is_withheld=False)
+    publish(lost, "before")
+    lost.register("shop", "10.0.0.1")
+    for node in nodes:
+        node.await_remembered("shop")
+    lost.starts += 1  # a new disk
+    for _ in range(2):
+        kill(nodes)
+        start(nodes)
+        for node in nodes:
+            check_answers(node, "shop", is_withheld=True)
+        for node in keepers:
+            check_answers(node, "cart", is_withheld=False)
+
+
+def test_the_new_members_of_a_standalone_node_await_its_services(run):
+    nodes = [run.node(f"growing-{number}") for number in (1, 2, 3)]
+    nodes[0].start()
+    publish(nodes[0], "before")
+    nodes[0].register("shop", "10.0.0.1")
+    nodes[0].stop()
+    start(list_together(*nodes))
+    for node in nodes:
+        check_answers(node, "shop", is_withheld=True)
 
 
 def test(run):

@@ -7,7 +7,7 @@ from tests.harness.program import main, require
 from tests.harness.releases import add_previous, install_previous
 from tests.system.durability.site import SharedNetwork
 from tests.system.linearizable.clock import built_library
-from tests.system.naming import checkers, clocks, connections, heartbeats, records, upgrade
+from tests.system.naming import checkers, clocks, connections, heartbeats, moves, old_data, proxies, records, upgrade
 from tests.system.naming.site import NamingSite
 
 # The cases mostly wait.
@@ -32,7 +32,9 @@ def test(run):
     network = SharedNetwork()
     clock_library = built_library(run.folder)
     # The long cases come first.
-    modules = [upgrade] if run.options.upgrade else [heartbeats, connections, clocks, checkers, records]
+    modules = [heartbeats, connections, clocks, checkers, records, old_data, moves, proxies]
+    if run.options.upgrade:
+        modules = [upgrade]
 
     def play(case):
         site = NamingSite(run, network, disks, case.__name__.removeprefix("test_"), clock_library)

@@ -6,15 +6,17 @@ from tests.system.inspector.site import SECOND, register
 from tests.system.overrides.parts import DISK, METADATA, WEIGHT
 from tests.system.overrides.shop import without
 
+UPDATES = INSTANCE, "/nacos/v2/ns/instance", "/nacos/v3/admin/ns/instance", "/nacos/v3/admin/ns/instance/partial"
+
 
 def of_other_kinds(parts, kind):
     return {key: x for key, x in parts.items() if key[0] != kind}
 
 
-def test_an_update_replaces_the_whole_override_and_pins_both_values(site):
+def test_an_update_with_enabled_replaces_the_whole_override_and_pins_both_values(site):
     node = site.open()
     site.set_all_parts(**{"for": "1h"})
-    site.nacos("PUT", weight=4)
+    site.nacos("PUT", weight=4, enabled="true")
     site.await_second(4)
     check_equal({key: x["until"] for key, x in site.parts().items()}, {("online", ""): None, ("weight", ""): None},
                 "the parts")
@@ -22,6 +24,31 @@ def test_an_update_replaces_the_whole_override_and_pins_both_values(site):
     reported = node.get("/nacre/admin/why", instance=SECOND)["instances"][0]["reported"]
     check_equal(reported["enabled"], False, "what the application has registered")
     site.await_second(4)
+
+
+def test_an_update_without_enabled_keeps_an_instance_offline(site):
+    site.open()
+    for weight, path in enumerate(UPDATES, 2):
+        site.command("offline", "--reason", "new disk")
+        entry = site.parts()[DISK]
+        site.nacos("PUT", path, weight=weight, metadata=f'{{"lane":"{weight}"}}')
+        check_equal(site.parts().get(DISK), entry, f"the offline entry after {path}")
+        site.await_second(None)
+        site.clear("--reason", "new disk")
+        site.await_second(weight, str(weight))
+
+
+def test_an_update_enables_an_instance_on_request_or_if_an_update_has_disabled_it(site):
+    site.open()
+    for weight, path in enumerate(UPDATES, 2):
+        site.nacos("PUT", path, enabled="false")
+        site.await_second(None)
+        site.nacos("PUT", path, weight=weight)
+        site.await_second(weight)
+        site.command("offline", "--reason", "new disk")
+        site.await_second(None)
+        site.nacos("PUT", path, weight=weight, enabled="true")
+        site.await_second(weight)
 
 
 def test_a_patch_changes_only_what_it_names(site):

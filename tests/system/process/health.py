@@ -293,6 +293,24 @@ def test_a_name_is_asked_where_it_led_first(node):
     check(is_healthy(node, "nowhere"), "callers may be able to resolve a name that the node can't")
 
 
+def test_the_status_warns_of_a_name_that_never_resolves(node):
+    node.unprobed = ""
+    node.start()
+    target = Target()
+    put(node, "s", target.port, ip="localhost")
+    gets_result(node, "s", "connected")
+    check("instances-unchecked" not in node.problem_names(), "a warning about a name that resolves")
+    name = "n" * 64 + ".invalid"  # too long for a request to a name server
+    put(node, "nowhere", 80, ip=name)
+    wait_for(lambda: "instances-unchecked" in node.problem_names(), "the status has the warning")
+    report = node.get("/nacre/admin/status")
+    check(report["healthy"] and any(name in x["what"] for x in report["problems"]), f"the status: {report}")
+    answer = node.request("DELETE", INSTANCE, serviceName="nowhere", ip=name, port=80, ephemeral="false")
+    check_equal(answer, (200, "ok"), "the deregistration")
+    wait_for(lambda: "instances-unchecked" not in node.problem_names(), "the warning ends")
+    target.close()
+
+
 def test_an_http_check_names_the_host_of_the_instance(node):
     node.unprobed = ""
     node.start()

@@ -8,6 +8,7 @@ from tests.harness.checks import Unavailable
 from tests.harness.nodes import Node
 from tests.harness.processes import PROCESSES
 from tests.system.process import (
+    abilities,
     access,
     commands,
     console,
@@ -38,7 +39,7 @@ from tests.system.process.timed import is_timed
 
 MODULES = (lifecycle, udp_push, reports, store, old_data, demo_cluster, documentation, health, installed, access,
            commands, console, surprises, operators, metrics, service_manager, logs, heal, large_answers, transfers,
-           network_backup, wall_clock, settings, warm_up, crowds)
+           network_backup, wall_clock, settings, warm_up, crowds, abilities)
 AT_A_TIME = 8
 
 

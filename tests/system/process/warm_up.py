@@ -1,4 +1,5 @@
-"""After a restart, a node withholds the empty lists of the services that it remembers, and only from known SDKs."""
+"""After a restart, a node withholds the empty lists of the services that it remembers, and only from known SDKs.
+If it has lost their names, it withholds all empty lists."""
 
 import asyncio
 import json
@@ -153,7 +154,7 @@ def test_remembered_services_that_do_not_return_are_forgotten(node):
     check_equal(over_http(node, "shop"), EMPTY, "the list after the next restart")
 
 
-def test_a_node_that_has_lost_its_remembered_services_answers_as_nacos(node):
+def test_a_node_that_has_lost_its_remembered_services_awaits_all(node):
     stop_with_a_service(node)
     file = node.data / "services"
     saved = file.read_bytes()
@@ -161,10 +162,38 @@ def test_a_node_that_has_lost_its_remembered_services_answers_as_nacos(node):
         file.unlink() if content is None else file.write_bytes(content)
         node.log.truncate(0)
         node.start(same_data=True)
-        check_equal([over_http(node, x) for x in ("shop", "cart")], [EMPTY] * 2, f"lists with the file {content}")
+        check_equal([over_http(node, x) for x in ("shop", "cart")], [503] * 2, f"lists with the file {content}")
         if content is not None:
             await_log(node, "services-unreadable")
         node.stop()
+
+
+def test_a_restore_into_a_new_folder_awaits_all_services_also_after_more_restarts(node):
+    stop_with_a_service(node)
+    run(node, "backup", "file", "--data-dir", node.data, server=False)
+    node.starts += 1
+    run(node, "restore", "file", "--data-dir", node.data, server=False)
+    for end in (node.stop, node.kill, node.stop):
+        node.start(same_data=True)
+        check_answers(node, "shop", is_withheld=True)
+        check_equal(targets(node), 503, "targets for Prometheus")
+        register(node, "cart", "10.0.0.2")
+        check_equal(len(over_http(node, "cart")["hosts"]), 1, "instances of a service that has returned")
+        end()
+    node.start(same_data=True, settings=[SHORT_WARM_UP])  # the test waits for its end
+    node.await_warm_up()
+    check_answers(node, "shop", is_withheld=False)
+    node.stop()
+    node.start(same_data=True)
+    check_answers(node, "shop", is_withheld=False)
+
+
+def test_a_node_remembers_that_it_had_no_services(node):
+    node.start()
+    wait_for((node.data / "services").exists, "the node has saved that it has no services")
+    node.kill()
+    node.start(same_data=True)
+    check_answers(node, "shop", is_withheld=False)
 
 
 def test_a_node_serves_while_it_cannot_save_remembered_services(node):
