@@ -26,6 +26,8 @@ FLOOD_PEAK_MAX_KIB = 768 * 1024
 # What has ended is given back when its last timer rings, so that one is early.
 SETTINGS = ["nacre.grpc.detect-after-ms=2000"]
 ANSWER_MAX_S = 2.0
+# The instances have other addresses than their connections, so they stay this long, as behind a proxy.
+PROXY_GRACE_S = 8.0
 
 
 class Verdicts:
@@ -270,7 +272,7 @@ async def metrics(node):
     return (await ask(node.port, "GET", "/nacos/v1/ns/operator/metrics?onlyStatus=false")).json()
 
 
-async def nothing_left(node, timeout_s=3.0):
+async def nothing_left(node, timeout_s=PROXY_GRACE_S + 3.0):
     """A complaint if there is more than the bystander and its two instances by then."""
     until = time.monotonic() + timeout_s
     while True:
