@@ -184,9 +184,7 @@ void client_channel::acknowledge_setup(connection_stream& stream, const setup_re
   json_writer out;
   out.begin_object().key("headers").begin_object().end_object();
   out.key("abilityTable").begin_object();
-  out.field("supportPersistentInstanceByGrpc", true);
-  if (setup.watches_fuzzily)
-    out.field("fuzzyWatch", true);
+  out.field("supportPersistentInstanceByGrpc", true).field("fuzzyWatch", true);
   // Clients take a missing key for an older server, and then try some requests anyway.
   out.field("mcp", true).field("agent", true).field("agentCardV1", true);
   for (auto missing : {"mcpDraftRelease", "radV1", "radWatchV1", "lock"})

@@ -84,12 +84,11 @@ setup_request parse_setup_request(const parsed_body& body) {
   request.labels = in.map("labels");
   auto abilities = in["abilityTable"];
   request.has_abilities = abilities && !abilities.is_null();
-  if (request.has_abilities) {
-    object_reader table(abilities);
+  if (request.has_abilities && !abilities.is_object())
+    throw unreadable_request{};
+  if (request.has_abilities)
     for (auto& [name, value] : object_reader::bounded(abilities).members())
       object_reader::boolean_of(value); // throws if any of them is not a boolean
-    request.watches_fuzzily = table.boolean("fuzzyWatch", false);
-  }
   return request;
 }
 

@@ -63,8 +63,6 @@ struct setup_request {
   metadata_map labels;
   /// Whether the client negotiates abilities, that is, whether it sent a table of them.
   bool has_abilities = false;
-  /// Whether it can watch by pattern.
-  bool watches_fuzzily = false;
 };
 
 /// A response of a client on its stream.

@@ -31,10 +31,8 @@ bool is_java_exception(const json_value& x) {
 
 /// Keys of later versions than the recorded one.
 const std::set<std::string_view> more_keys{"allIps",          "mcp",   "agent",      "agentCardV1",
-                                           "mcpDraftRelease", "radV1", "radWatchV1", "lock"};
-
-/// Abilities that nacre has only for some clients.
-const std::set<std::string_view> missing_keys{"fuzzyWatch"};
+                                           "mcpDraftRelease", "radV1", "radWatchV1", "lock",
+                                           "fuzzyWatch"};
 
 void compare(const json_value& expected, const json_value& actual, const std::string& path) {
   CAPTURE(path);
@@ -45,7 +43,7 @@ void compare(const json_value& expected, const json_value& actual, const std::st
       auto key = given_key;
       known.insert(key);
       auto found = actual[key];
-      CHECK_MESSAGE((found || missing_keys.contains(key)), "missing " << path << '.' << key);
+      CHECK_MESSAGE(found, "missing " << path << '.' << key);
       if (found && !own_values.contains(key) && !is_java_exception(value))
         compare(value, found, path + '.' + std::string(key));
     }

@@ -99,7 +99,7 @@ TEST_CASE("a setup with many abilities is read in linear time, and one with too 
   for (int i = 1; i < items_max; ++i)
     body += ",\"" + std::to_string(i) + "\":1";
   auto began = test::cpu_time();
-  CHECK(parse_setup_request(body + "}}").watches_fuzzily);
+  CHECK(parse_setup_request(body + "}}").has_abilities);
   // Searching from the start for each item would take far too long.
   CHECK(test::cpu_time() - began < std::chrono::seconds(3));
   CHECK_THROWS_AS(parse_setup_request(body + ",\"0\":1}}"), unreadable_request);
@@ -109,7 +109,6 @@ TEST_CASE("a setup shows whether abilities are negotiated") {
   CHECK_FALSE(parse_setup_request("{}").has_abilities);
   CHECK_FALSE(parse_setup_request(R"({"abilityTable":null})").has_abilities);
   CHECK(parse_setup_request(R"({"abilityTable":{}})").has_abilities);
-  CHECK(parse_setup_request(R"({"abilityTable":{"fuzzyWatch":true}})").watches_fuzzily);
   CHECK_THROWS_AS(parse_setup_request(R"({"abilityTable":{"x":"y"}})"), unreadable_request);
   CHECK_THROWS_AS(parse_setup_request(R"({"abilityTable":[]})"), unreadable_request);
   auto x = parse_setup_request(R"({"clientVersion":"v","labels":{"module":"naming","n":null}})");
