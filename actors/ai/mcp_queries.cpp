@@ -155,7 +155,8 @@ std::string write_details(node_context& node, const server_record& of,
     for_sdks(read("toolsDescriptionRef", tools_key(of.space, of.id, version.version)), tools_type),
     x.with_nulls);
   add_part(json, "resourceSpec",
-           read("resourceDescriptionRef", resources_key(of.space, of.id, version.version)),
+           for_sdks(read("resourceDescriptionRef", resources_key(of.space, of.id, version.version)),
+                    resources_type),
            x.with_nulls);
   return json;
 }

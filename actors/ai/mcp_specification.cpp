@@ -51,6 +51,9 @@ error mcp_specification::check(const node_context& node) const {
             "`serverSpecification.name` starts or ends with a blank"};
   if (typed_server_.wrong || typed_tools_.wrong)
     return typed_server_.wrong ? typed_server_.wrong : typed_tools_.wrong;
+  if (auto typed = typed_parameter(release_.resources, resources_type, "resourceSpecification");
+      typed.wrong)
+    return typed.wrong;
   return is_stdio() || endpoint_type().as_text().empty() ? error() : check_endpoint(node);
 }
 

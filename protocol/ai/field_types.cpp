@@ -79,6 +79,8 @@ constexpr declared_fields field_declarations[] = {
   {"scheme", "text", "id type scheme schema in name defaultCredential"},
   {"encrypted", "text", "data"},
   {"encrypted", "{text", "encryptInfo"},
+
+  {"resources", "[object", "resources resourceTemplates"},
 };
 
 /// Empty for a field that the class doesn't declare.
@@ -154,7 +156,7 @@ struct typed_copy {
     for (auto& [name, value] : x.members()) {
       auto type = is_map ? owner.substr(1) : declared_type(owner, name);
       path.append(".").append(name);
-      if (type.empty() || (value.is_null() && !is_map)) {
+      if (type.empty()) {
         copy_json(out.key(name), value);
       } else if (!value.is_null() && accepts(value, type)) {
         out.key(name);

@@ -14,6 +14,7 @@ namespace nacre::ai {
 inline constexpr std::string_view card_type = "card";
 inline constexpr std::string_view server_type = "server";
 inline constexpr std::string_view tools_type = "tools";
+inline constexpr std::string_view resources_type = "resources";
 inline constexpr std::string_view variables_type = "[variable";
 
 struct typed_json {
@@ -24,7 +25,8 @@ struct typed_json {
 };
 
 /// Copies a value as the classes of Nacos would: a number or boolean becomes a string where they
-/// declare one. Schemas and unknown fields stay as they are.
+/// declare one, and a declared field that is null is omitted. Schemas and unknown fields stay as
+/// they are.
 /// @param x from a document with `json_numbers::exact`
 /// @param name that of the parameter, for the error
 typed_json with_declared_types(const json_value& x, std::string_view type, std::string name = {});

@@ -15,12 +15,12 @@ ai::typed_json as_card(std::string_view json) {
 
 } // namespace
 
-TEST_CASE("scalars get their declared type, and keep their spelling") {
+TEST_CASE("scalars get their declared type and keep their spelling, and null is omitted") {
   auto x = as_card(R"({"version":1.10,"skills":[{"id":1,"tags":[true]}],"iconUrl":null,)"
                    R"("capabilities":{"streaming":"true"},"other":{"id":1e400}})");
   CHECK_FALSE(static_cast<bool>(x.wrong));
   CHECK(x.text
-        == R"({"version":"1.10","skills":[{"id":"1","tags":["true"]}],"iconUrl":null,)"
+        == R"({"version":"1.10","skills":[{"id":"1","tags":["true"]}],)"
            R"("capabilities":{"streaming":true},"other":{"id":1e400}})");
 }
 
