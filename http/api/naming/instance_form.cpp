@@ -72,4 +72,15 @@ instance_form read_instance_form(const http_call& c, const instance_rules& rules
   return form;
 }
 
+bool must_stay_offline(const http_call& c, const instance_form& form) {
+  if (!c.optional("enabled").empty()
+      || (c.speaks != dialect::result && !c.optional("enable").empty()))
+    return false;
+  auto view = c.context().naming.directory.find(form.service->view());
+  auto* stored = view ? view->override_of(form.what) : nullptr;
+  return stored && std::ranges::any_of(stored->parts, [](auto& x) {
+           return x.what == override_part::kind::offline && x.how != override_part::mode::pinned;
+         });
+}
+
 } // namespace nacre

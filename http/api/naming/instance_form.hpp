@@ -16,6 +16,10 @@ struct instance_form {
 /// the instance gets an id.
 instance_form read_instance_form(const http_call& c, const instance_rules& rules = {});
 
+/// Whether the request has no `enabled`, and would only by default end an offline entry that was
+/// made through nacre's own API.
+bool must_stay_offline(const http_call& c, const instance_form& form);
+
 /// Checks an instance. Errors are worded for `how`.
 instance make_or_refuse_instance(const http_call& c, dialect how, instance_fields x,
                                  const instance_rules& rules = {});

@@ -98,8 +98,8 @@ std::optional<reply> patch_instance_v3(http_call& c) {
   auto& given = form.what;
   auto x =
     find_or_refuse_instance(c, form.service->view(), given.ip, given.port, given.cluster_name);
-  send_patch(c, form.service, x, {given.weight, given.enabled, read_given_metadata(c)},
-             c.later_done());
+  auto enabled = must_stay_offline(c, form) ? std::nullopt : std::optional<bool>(given.enabled);
+  send_patch(c, form.service, x, {given.weight, enabled, read_given_metadata(c)}, c.later_done());
   return std::nullopt;
 }
 

@@ -80,8 +80,13 @@ std::optional<reply> update_instance_call(http_call& c) {
   if (!find_listed(c, form.service->view()))
     c.refuse(result_code::instance_error, no_service_text(c, form));
   auto& x = form.what;
-  return c.change(replicated::put_overrides{
-    replicated::name_of(*form.service), {{x.metadata_id(), {x.weight, x.enabled, x.metadata}}}});
+  instance_override content{x.weight, x.enabled, x.metadata};
+  std::vector<override_change> changes{{x.metadata_id(), content}};
+  if (must_stay_offline(c, form))
+    changes = {{x.metadata_id(), content, override_change::kind::set_weight},
+               {x.metadata_id(), content, override_change::kind::set_metadata}};
+  return c.change(
+    replicated::put_overrides{replicated::name_of(*form.service), std::move(changes)});
 }
 
 // --- single instances ---
