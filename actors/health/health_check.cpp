@@ -75,6 +75,14 @@ void health_check_state::on(const instance_shown& msg) {
 void health_check_state::on(const instance_taken& msg) {
   targets->erase({msg.service, msg.client});
   context->naming.unhealthy_persistent = targets->unhealthy();
+  show_unresolved();
+}
+
+void health_check_state::show_unresolved() {
+  auto& all = targets->unresolved();
+  auto first = all.begin();
+  context->naming.unresolved.set(
+    {all.size(), all.empty() ? "" : first->second.address() + " of " + first->first->full_name()});
 }
 
 void health_check_state::on(const cluster_changed& msg) {
@@ -93,6 +101,7 @@ void health_check_state::on(const cluster_changed& msg) {
 // --- probes ---
 
 void health_check_state::arm() {
+  show_unresolved(); // each step that can change them ends here
   if (auto next = targets->next_due(); next != never)
     timer.set(self, next, context->clock.steady(), batch_span);
 }

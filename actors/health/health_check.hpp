@@ -45,6 +45,7 @@ private:
   using entry = probe_table::entry;
 
   bool is_ours(const client_id& client) const;
+  void show_unresolved();
   void arm();
   bool is_enabled(const service_ref& service) const;
   bool is_isolated() const;

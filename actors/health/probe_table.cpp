@@ -77,6 +77,7 @@ void probe_table::take_over(entry& x, steady_time now, milliseconds span) {
 void probe_table::let_go(entry& x) {
   due_.erase({x.second.next_probe, x.first});
   under_way_.erase(x.second.probe_number);
+  unresolved_.erase(x.first);
   change(x.second, [&] { x.second.is_ours = false; });
 }
 
@@ -109,6 +110,7 @@ void probe_table::start_probe(entry& x, std::uint64_t number, bool resolves_name
 
 void probe_table::postpone(entry& x, std::string why, steady_time now) {
   set_unprobed(x.second, std::move(why));
+  unresolved_.erase(x.first);
   schedule(x, now + varied(unprobed_interval, 0.1));
 }
 
@@ -146,8 +148,12 @@ void probe_table::set_address(entry& x, const probe_answer& answer, steady_time 
   target.is_address_in_doubt = false;
   if (!answer.address.empty() && std::exchange(target.resolved, answer.address) != answer.address)
     change(target, [&] { target.state = {}; });
-  if (target.resolved.empty())
+  if (target.resolved.empty()) {
     set_unprobed(target, "its host name does not resolve");
+    unresolved_.insert(x.first);
+  } else {
+    unresolved_.erase(x.first);
+  }
   schedule(x, target.resolved.empty() ? now + resolve_interval : now);
 }
 

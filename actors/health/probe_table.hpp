@@ -109,6 +109,8 @@ public:
   /// Published as healthy, but failed their last probe.
   std::size_t failing() const { return failing_; }
   std::size_t under_way() const { return under_way_.size(); }
+  /// Those that can't be probed, because their host name has never resolved.
+  const std::set<target_key>& unresolved() const { return unresolved_; }
 
 private:
   /// Changes a target and updates the counters.
@@ -125,6 +127,7 @@ private:
   std::set<std::pair<steady_time, target_key>> due_;
   std::unordered_map<std::uint64_t, target_key> under_way_;
   std::unordered_map<std::uint64_t, target_key> refreshes_;
+  std::set<target_key> unresolved_;
   std::size_t unhealthy_ = 0;
   std::size_t ours_ = 0;
   std::size_t healthy_ = 0;

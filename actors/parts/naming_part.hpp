@@ -60,6 +60,13 @@ struct naming_part {
   gauge persistent_clients;
   /// Persistent instances that are unhealthy, on all nodes.
   std::atomic<std::size_t> unhealthy_persistent{0};
+  /// Persistent instances that this node can't check, because their host names don't resolve.
+  struct unresolved_instances {
+    std::size_t count = 0;
+    /// Address and service of the first one.
+    std::string example;
+  };
+  cell<unresolved_instances> unresolved;
   /// When another node last reached targets that fail here. `never` once this node reaches them.
   std::atomic<steady_time> checks_refuted_at{never};
   /// Health checks of persistent instances, by their type.

@@ -103,6 +103,7 @@ public:
     add_certificate_problems(all_, node_, self_);
     check_limits();
     check_persistent_instances();
+    check_unresolved_instances();
     std::ranges::stable_partition(all_, [](auto& x) { return x.is_error; });
     return std::move(all_);
   }
@@ -122,6 +123,21 @@ private:
            && !(x && x->is_relayed && x->caller.unrestricted);
   }
 
+  bool may_name_services() const {
+    return call_.caller ? is_for_administrator() : !node_.access.table.is_enabled();
+  }
+
+  void check_unresolved_instances() {
+    auto [count, example] = node_.naming.unresolved.get();
+    if (count > 0)
+      warning("instances-unchecked", self_,
+              "it can't resolve the host name of " + counted(count, "persistent instance")
+                + (may_name_services() ? ", such as " + example : "")
+                + ". Without a health check, a failed instance stays healthy",
+              "repair the name, or deregister the instance. If only callers can resolve it, set "
+              "the check of its cluster to NONE");
+  }
+
   void check_persistent_instances() {
     auto count = node_.naming.unhealthy_persistent.load();
     if (count == 0)
@@ -130,7 +146,7 @@ private:
                   ? std::string("1 persistent instance fails its health check")
                   : std::to_string(count) + " persistent instances fail their health checks";
     std::string namespace_id = "NAMESPACE";
-    if (call_.caller ? is_for_administrator() : !node_.access.table.is_enabled()) {
+    if (may_name_services()) {
       auto views = node_.naming.directory.views_if(
         [](auto& x) { return x.kind == service_kind::persistent && x.unhealthy > 0; });
       auto first = std::ranges::min_element(views, {}, [](auto& x) {
