@@ -34,6 +34,16 @@ enum class distro_rule : std::uint8_t {
   sync_recovery_immediately,
   /// The warm-up of a service lasts until a usable instance is back.
   await_usable_instance,
+  /// Instances stay for a while if a proxy has closed their connections.
+  outlast_proxies,
+  /// A node that doesn't know which services it had waits for all.
+  await_unknown_services,
+  /// A deregistration also ends what the client has registered over an earlier connection.
+  end_left_behind,
+  /// A request to move names no node to a client that would try it for ever.
+  leave_choice_of_node,
+  /// A node with old data asks its clients to move.
+  hand_over_clients,
 };
 
 /// Always true. Only the program with the tests replaces this function.
