@@ -13,6 +13,8 @@ namespace nacre {
 
 namespace {
 
+constexpr auto file_name = "services";
+
 /// Each save visits all services, so the pause between saves grows with their number.
 constexpr std::size_t services_per_ms_of_pause = 10;
 
@@ -29,16 +31,21 @@ std::string read_services(const std::filesystem::path& file) {
 } // namespace
 
 services_file::services_file(node_context_ptr node)
-  : node_(std::move(node)), file_(node_->options.data_dir / "services") {
+  : node_(std::move(node)), file_(node_->options.data_dir / file_name) {
   try {
     if (std::filesystem::exists(file_))
       services_.restore(*node_, read_services(file_));
   } catch (const std::exception& error) {
-    logs::node.warn("services-unreadable {}: {}; SDKs may get empty lists until their providers "
-                    "have registered again",
+    logs::node.warn("services-unreadable {}: {}; the warm-up waits for all services",
                     file_.string(), error.what());
-    is_outdated_ = true;
   }
+}
+
+void services_file::remove_if_empty(const std::filesystem::path& folder) {
+  std::error_code missing;
+  if (std::filesystem::file_size(folder / file_name, missing)
+      == remembered_services().to_bytes().size())
+    std::filesystem::remove(folder / file_name);
 }
 
 void services_file::save_if_due() {

@@ -15,6 +15,9 @@ public:
   services_file(const services_file&) = delete;
   services_file& operator=(const services_file&) = delete;
 
+  /// After a restore, it means nothing that the folder's earlier node had no services.
+  static void remove_if_empty(const std::filesystem::path& folder);
+
   /// Waits for the disk. One thread at a time.
   void save_if_due();
 

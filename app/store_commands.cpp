@@ -9,6 +9,7 @@
 #include "actors/store/scratch_folder.hpp"
 #include "actors/store/store_tasks.hpp"
 #include "app/random_id.hpp"
+#include "app/services_file.hpp"
 #include "cli/call.hpp"
 #include "cli/confirm.hpp"
 #include "cli/local_node.hpp"
@@ -163,6 +164,7 @@ void restore(cli::call& c) {
   if (auto lack = report_gaps(gaps); lack && how == if_incomplete::refuse)
     throw cli::failure(*lack
                        + ", so nothing was restored. Use another backup, or pass --incomplete");
+  services_file::remove_if_empty(folder);
   c.out << "restored to " << name << '\n';
   if (gaps.failed_drafts > 0)
     c.out << "scheduled drafts that won't be published: " << gaps.failed_drafts

@@ -31,7 +31,7 @@ endforeach()
 
 function(add_unit_program name)
   # The tests of the command line need all commands.
-  add_executable(${name} ${ARGN} ../app/commands.cpp ../app/store_commands.cpp)
+  add_executable(${name} ${ARGN} ../app/commands.cpp ../app/services_file.cpp ../app/store_commands.cpp)
   target_link_libraries(${name} PRIVATE nacre_test_kit protobuf::libprotobuf-lite)
 endfunction()
 

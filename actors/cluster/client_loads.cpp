@@ -4,6 +4,7 @@
 
 #include "actors/cluster/cluster_context.hpp"
 #include "actors/cluster/readiness.hpp"
+#include "actors/cluster/warm_up.hpp"
 
 namespace nacre {
 
@@ -22,6 +23,8 @@ node_report own_report(const node_context& context, const cluster_view& view) {
   for (auto& other : view.members())
     if (other.hears_us(context.clock.steady()))
       x.linked.push_back(other.address);
+  if (awaits_earlier_run(context))
+    x.linked.push_back(view.self());
   return x;
 }
 

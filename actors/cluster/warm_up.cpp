@@ -17,6 +17,15 @@ bool has_sure_member(const node_context& node) {
          });
 }
 
+/// A node without replicated data founds a new cluster with others, although it may have had
+/// services.
+bool has_member_with_services(const node_context& node) {
+  return node.cluster && std::ranges::any_of(node.cluster->peers.all(), [](auto& x) {
+           auto report = x->report.get();
+           return report && std::ranges::contains(report->linked, x->address);
+         });
+}
+
 } // namespace
 
 bool may_lack_instances(const service_view& x, std::string_view clusters) {
@@ -41,10 +50,25 @@ bool is_awaited(const node_context& node, const service_key_view& key, const ser
   if (node.warm_up.is_over || (service && !may_lack_instances(*service, clusters)))
     return false;
   auto remembered = node.warm_up.remembered.get();
-  return remembered && remembered->contains(key) && is_warming_up(node);
+  return ((remembered && remembered->contains(key)) || awaits_all(node)) && is_warming_up(node);
+}
+
+bool awaits_all(const node_context& node) {
+  auto& x = node.warm_up;
+  auto remembered = x.remembered.get();
+  bool had_none = remembered ? remembered->empty() : x.has_founded && !x.is_restart;
+  return !x.is_over && (had_none ? has_member_with_services(node) : !remembered)
+         && holds(distro_rule::await_unknown_services);
+}
+
+bool awaits_earlier_run(const node_context& node) {
+  auto remembered = node.warm_up.remembered.get();
+  return !node.warm_up.is_over && (remembered ? !remembered->empty() : node.warm_up.is_restart);
 }
 
 bool awaits_any(const node_context& node, std::string_view namespace_id, std::string_view name) {
+  if (awaits_all(node))
+    return is_warming_up(node);
   auto remembered = node.warm_up.remembered.get();
   return remembered && std::ranges::any_of(*remembered, [&](const service_ref& x) {
            return (namespace_id.empty() || x->namespace_id == namespace_id)

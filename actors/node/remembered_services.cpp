@@ -47,6 +47,7 @@ bool must_stay(const node_context& node, const service_key_view& key) {
 void remembered_services::restore(node_context& node, std::string bytes) {
   for (auto& x : from_row<saved_services>(std::move(bytes), "the list of services"))
     services_.insert(make_service_ref(x.view()));
+  is_saved_ = true;
   node.warm_up.remembered.set(std::make_shared<const service_set>(services_));
   if (!node.warm_up.is_over)
     for (auto& x : services_)
@@ -54,6 +55,8 @@ void remembered_services::restore(node_context& node, std::string bytes) {
 }
 
 bool remembered_services::update(const node_context& node) {
+  if (awaits_all(node))
+    return false; // the next start would take those that have returned for all
   auto& all = node.naming.directory;
   auto version = all.ephemeral_version();
   if (matching_version_ == version)
@@ -71,7 +74,7 @@ bool remembered_services::update(const node_context& node) {
   if (present == services_.size())
     matching_version_ = version;
   bool has_added = !unknown.empty() && add(unknown);
-  return has_forgotten || has_added;
+  return !std::exchange(is_saved_, true) || has_forgotten || has_added;
 }
 
 bool remembered_services::add(const std::vector<service_ref>& more) {

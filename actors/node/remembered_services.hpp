@@ -21,7 +21,8 @@ public:
   void restore(node_context& node, std::string bytes);
 
   /// Adds the services that have ephemeral instances. Removes a service without instances once its
-  /// callers can be expected to have received the empty list. @returns whether anything changed
+  /// callers can be expected to have received the empty list.
+  /// @returns whether `to_bytes` must be saved
   bool update(const node_context& node);
 
   std::string to_bytes() const;
@@ -35,6 +36,8 @@ private:
   /// The `ephemeral_version` of the last update that left no service waiting for its removal.
   std::optional<std::uint64_t> matching_version_;
   bool is_full_ = false;
+  /// An empty set must be saved too, because a missing one is unknown.
+  bool is_saved_ = false;
 };
 
 } // namespace nacre

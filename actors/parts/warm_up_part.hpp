@@ -13,10 +13,12 @@ namespace nacre {
 using service_set = std::unordered_set<service_ref, service_ref_hash, service_ref_equal>;
 
 /// The time in which clients return after a start. Once the actors run, only the root actor writes
-/// it.
+/// it, except for `has_founded`.
 struct warm_up_part {
   /// The data folder is from an earlier run. Set before the actors start.
   bool is_restart = false;
+  /// This run has founded an empty cluster, alone or with others. Set by the `store`.
+  std::atomic<bool> has_founded{false};
   /// Since when the node accepts registrations.
   std::atomic<steady_time> began{never};
   /// The node has had the instances of all clients at least once.

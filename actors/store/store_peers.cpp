@@ -179,6 +179,8 @@ void store_state::join_anew() {
 }
 
 void store_state::found(std::uint64_t group, raft::membership group_members) {
+  if (group_members.has_voter(identity.self)) // otherwise, it joins a group that exists
+    context->warm_up.has_founded = true;
   founding = found_store{identity.self, group, std::move(group_members), left_group};
   core.reset();
   disk.round = nullptr;

@@ -450,7 +450,8 @@ struct node_report {
   bool is_sure = false;
   /// It has the replicated data, votes, and its disk works.
   bool can_write = false;
-  /// The members with which it has recently exchanged messages in both directions.
+  /// The members with which it has recently exchanged messages in both directions. Also the
+  /// sender itself, while it waits for the services of an earlier run.
   std::vector<std::string> linked;
 
   auto fields() { return std::tie(is_sure, can_write, linked); }
