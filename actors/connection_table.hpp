@@ -114,6 +114,8 @@ struct connection {
   /// The client has moved to another node. This connection has closed, but its instances stay until
   /// the client registers them there. Set by `connection_table::set_moved`.
   std::atomic<bool> moved{false};
+  /// The client is among the `handed_over_clients`. Set before the connection is in the table.
+  bool has_returned = false;
   /// Whether `fuzzy_watch` notifies it of new and removed services and configurations.
   std::atomic<bool> watches{false};
   cell<connection_client_actor> actor;

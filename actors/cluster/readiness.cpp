@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/cluster/client_loads.hpp"
 #include "actors/cluster/cluster_context.hpp"
 #include "actors/cluster/distro_rules.hpp"
 #include "actors/cluster/warm_up.hpp"
@@ -166,11 +167,18 @@ obstacle why_unready(const node_context& node) {
                                                                : obstacle::overridden;
 }
 
-obstacle why_no_connections(const node_context& node) {
+bool knows_better_node(const node_context& node) {
+  auto& row = row_of(node.store.standing);
+  return !row.is_ready && row.serves != served_data::all && (row.is_conflict || node.store.fails)
+         && !nodes_for_clients(node).empty() && holds(distro_rule::hand_over_clients);
+}
+
+obstacle why_no_connections(const node_context& node, std::string_view remote_ip) {
   auto why = why_no_configs(node);
   // A node that is only behind knows nearly all users.
-  bool needs_users =
-    why != obstacle::store_behind && node.access.table.protects(access_scope::client);
+  bool needs_users = why != obstacle::store_behind
+                     && node.access.table.protects(access_scope::client)
+                     && !node.connections.handed_over.contains(remote_ip, node.clock.steady());
   return first_of(why_not_serving(node), only_if(needs_users, why));
 }
 

@@ -72,9 +72,13 @@ obstacle why_out_of_service(const node_context& node);
 /// send it any: an ordered start of the cluster waits for each node.
 obstacle why_unready(const node_context& node);
 
+/// Whether its users and overrides stay out of date until an operator helps, while another node
+/// takes clients. Such a node is not ready, refuses logins, and hands its clients over.
+bool knows_better_node(const node_context& node);
+
 /// New gRPC connections. Without its users, the node would refuse all their calls, and some SDKs
-/// repeat a registration only on a new connection.
-obstacle why_no_connections(const node_context& node);
+/// repeat a registration only on a new connection. A client that it has handed over may return.
+obstacle why_no_connections(const node_context& node, std::string_view remote_ip);
 
 /// Drains and rebalancing on other nodes.
 obstacle why_no_clients(const node_context& node);

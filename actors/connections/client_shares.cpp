@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/cluster/cluster_context.hpp"
+#include "actors/cluster/distro_rules.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -35,9 +36,12 @@ const node_load* client_shares::next() {
   return &*least;
 }
 
-reset_connection request_to_move(const node_context& context, const std::string& address) {
+reset_connection request_to_move(const node_context& context, const connection& client,
+                                 const std::string& address) {
+  auto& sdk = client.info.client_version;
+  bool falls_back = sdk.starts_with("Nacos-Java-Client") || sdk.starts_with("Nacre-CPP-Client");
   auto to = split_host_port(address);
-  if (!to || !context.cluster)
+  if (!to || !context.cluster || (!falls_back && holds(distro_rule::leave_choice_of_node)))
     return {};
   auto view = context.cluster->now();
   auto is_same_host = [&](const member& x) {

@@ -29,7 +29,9 @@ private:
 };
 
 /// The request that moves a client to the member `address`. SDKs only compare the host with their
-/// own list of servers. So if several members have the same host, the client has to choose.
-reset_connection request_to_move(const node_context& context, const std::string& address);
+/// own list of servers. So if several members have the same host, the client has to choose. So
+/// does a client that may never give up a node that it can't reach, as with the Go SDK.
+reset_connection request_to_move(const node_context& context, const connection& client,
+                                 const std::string& address);
 
 } // namespace nacre

@@ -54,6 +54,13 @@ std::size_t per_tick(std::size_t clients) {
 
 bool needs_configs(const connection& x) { return x.listens || x.was_refused_configs; }
 
+bool may_leave_old_data(const connection& x) { return needs_configs(x) || !x.has_returned; }
+
+/// Over a new connection, older Go SDKs only listen again after five minutes.
+bool moves_unharmed(const connection& x) {
+  return !x.listens || !x.info.client_version.starts_with("Nacos-Go-Client");
+}
+
 /// Whether the same runs of the same nodes take clients.
 bool same_nodes(const std::vector<node_load>& a, const std::vector<node_load>& b) {
   return std::ranges::equal(a, b, [](auto& x, auto& y) {
@@ -86,7 +93,7 @@ void connection_balancer_state::on(const caf::tick_atom&) {
   else if (context->is_draining())
     drain(now);
   else if (why_no_configs(*context) != obstacle::none)
-    move_config_clients(now);
+    hand_over_clients(now);
   else if (rebalancing)
     rebalance(now);
   else if (context->options.connections.rebalance)
@@ -132,21 +139,26 @@ void connection_balancer_state::hand_over_leadership(steady_time now) {
   self->send(context->store.raft.get(), transfer_leadership{});
 }
 
-void connection_balancer_state::move_config_clients(steady_time now) {
+void connection_balancer_state::hand_over_clients(steady_time now) {
   rebalancing.reset();
   if (nodes_for_clients(*context).empty())
     return;
   self->send(context->configs.listeners.get(), release_polls{});
-  move_clients(per_second(context->connections.table.size()), now, needs_configs);
+  auto count = per_second(context->connections.table.size());
+  if (!knows_better_node(*context))
+    return (void)move_clients(count, now, needs_configs);
+  for (auto& x : move_clients(count, now, may_leave_old_data))
+    context->connections.handed_over.add(x->info.remote_ip, now);
 }
 
-std::size_t connection_balancer_state::move_clients(std::size_t count, steady_time now,
-                                                    bool (*is_chosen)(const connection&)) {
+std::vector<connection_ptr>
+connection_balancer_state::move_clients(std::size_t count, steady_time now,
+                                        bool (*is_chosen)(const connection&)) {
   client_shares shares(context->connections.table.size(), nodes_for_clients(*context));
-  std::size_t asked = 0;
+  std::vector<connection_ptr> asked;
   auto wall = context->clock.wall();
   for (auto& x : context->connections.table.all()) {
-    if (asked == count)
+    if (asked.size() == count)
       break;
     // The difference is negative if the clock was set back.
     bool is_new = std::chrono::abs(wall - x->info.connected_at) < arrival;
@@ -157,8 +169,8 @@ std::size_t connection_balancer_state::move_clients(std::size_t count, steady_ti
     if (!to)
       break;
     x->asked_to_move = now; // the actor may need a moment
-    self->send(x->actor.get(), request_to_move(*context, to->address));
-    ++asked;
+    self->send(x->actor.get(), request_to_move(*context, *x, to->address));
+    asked.push_back(x);
   }
   return asked;
 }
@@ -202,7 +214,7 @@ void connection_balancer_state::rebalance(steady_time now) {
     std::ranges::count_if(connected, [](auto& x) { return x->asked_to_move.load() == never; });
   client_shares shares(static_cast<std::size_t>(staying), nodes_for_clients(*context));
   auto count = std::min({rebalancing->left, rebalancing->per_tick, shares.surplus(0)});
-  auto asked = move_clients(count, now);
+  auto asked = move_clients(count, now, moves_unharmed).size();
   rebalancing->left -= asked;
   if (asked == 0 || rebalancing->left == 0)
     rebalancing.reset();

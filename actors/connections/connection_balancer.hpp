@@ -43,11 +43,12 @@ private:
   void start_round(const round& next);
   /// Asks up to `count` clients to move, those that are connected longest first.
   /// @param is_chosen null for all
-  /// @returns how many it has asked
-  std::size_t move_clients(std::size_t count, steady_time now,
-                           bool (*is_chosen)(const connection&) = nullptr);
-  /// While this node serves no configurations.
-  void move_config_clients(steady_time now);
+  /// @returns those that it has asked
+  std::vector<connection_ptr> move_clients(std::size_t count, steady_time now,
+                                           bool (*is_chosen)(const connection&) = nullptr);
+  /// While this node serves no configurations, it moves the clients that need them. If that will
+  /// last, it also asks all others once.
+  void hand_over_clients(steady_time now);
 
   connection_balancer_actor::pointer self;
   node_context_ptr context;

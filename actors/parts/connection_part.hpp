@@ -7,6 +7,8 @@
 #include "actors/connection_table.hpp"
 #include "actors/interfaces.hpp"
 #include "actors/runtime/cell.hpp"
+#include "actors/tables/handed_over_clients.hpp"
+#include "actors/tables/recent_closes.hpp"
 #include "protocol/port_counters.hpp"
 
 namespace nacre {
@@ -19,6 +21,8 @@ struct connection_part {
   cell<connection_registry_actor> registry;
   cell<connection_balancer_actor> balancer;
 
+  handed_over_clients handed_over;
+  recent_closes closes;
   /// When a client with subscriptions last left for another node.
   std::atomic<steady_time> subscriber_moved_at{never};
 

@@ -205,7 +205,7 @@ connection_ptr client_channel::open_connection_of(const setup_request& setup,
                                                   const wire::Payload& message) {
   auto& env = service_.env();
   auto& node = *env.api.context;
-  if (why_no_connections(node) != obstacle::none)
+  if (why_no_connections(node, ip_) != obstacle::none)
     return nullptr;
   // An application that starts has no copies of its configurations, and should use another node.
   if (why_no_configs(node) != obstacle::none && label(setup.labels, "module") == "config"

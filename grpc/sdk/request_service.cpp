@@ -111,8 +111,9 @@ void request_service::handle(const client_channel_ptr& from, const wire::Payload
   // An application that starts has no copies of its configurations, and should use another node.
   bool is_new_client = type == server_check_request;
   auto& node = *env_.api.context;
-  if (is_new_client ? why_no_connections(node) != obstacle::none || node.store.loads_contents
-                    : why_not_serving(node) != obstacle::none)
+  if (is_new_client
+        ? why_no_connections(node, from->ip()) != obstacle::none || node.store.loads_contents
+        : why_not_serving(node) != obstacle::none)
     return answer->send(
       error_response(500, rpc_error::starting, "Server is starting,please try later."));
   if (is_new_client) {

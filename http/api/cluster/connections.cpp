@@ -31,7 +31,7 @@ std::optional<reply> move_connection(http_call& c) {
     to = client_shares(0, others).next()->address;
   if (std::ranges::none_of(others, [&](auto& x) { return x.address == to; }))
     return report_or_error({ec::illegal_value, "'to' must be another node that is ready"});
-  caf::anon_send(client->actor.get(), request_to_move(node, to));
+  caf::anon_send(client->actor.get(), request_to_move(node, *client, to));
   return json_reply(R"({"done":true})");
 }
 
