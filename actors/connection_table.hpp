@@ -103,6 +103,10 @@ struct connection {
 
   list_caller as_caller() const { return {true, info.client_version}; }
 
+  /// Whether its client has another connection, or is about to. It may not have closed this one
+  /// yet.
+  bool is_left() const { return moved || asked_to_move.load() != never; }
+
   const connection_info info;
   const std::shared_ptr<connection_link> link;
   /// When the client last sent something. Set from any thread.

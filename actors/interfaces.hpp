@@ -40,6 +40,7 @@ using service_actor = caf::typed_actor<
   caf::reacts_to<shard_asks_rows>,
   caf::reacts_to<verify_connection>,
   caf::reacts_to<client_moved>,
+  caf::reacts_to<client_left>,
   caf::reacts_to<shard_gives_rows>,
   // INTERNAL
   caf::reacts_to<release_first_lists>,
@@ -69,6 +70,7 @@ using client_shard_actor = caf::typed_actor<
   caf::reacts_to<service_asks_rows>,
   caf::reacts_to<sync_records>,
   caf::reacts_to<connection_superseded>,
+  caf::reacts_to<connection_left>,
   caf::reacts_to<check_record>,
   caf::reacts_to<cluster_changed>,
   caf::reacts_to<service_gives_rows>,

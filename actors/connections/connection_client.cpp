@@ -103,12 +103,13 @@ void connection_client_state::on(publish_instances& msg) {
   complete(answer, services_limit_reached(*context));
 }
 
-void connection_client_state::on(const withdraw_instances& msg) {
-  auto i = connection->rows.publications.find(msg.service);
-  if (i == connection->rows.publications.end())
+void connection_client_state::on(withdraw_instances& msg) {
+  if (auto known = connection->rows.publications.extract(msg.service))
+    return send_withdrawal(known.mapped()->lease, {change_reason::request, msg.by}, msg.answer);
+  if (msg.named.empty() || !context->naming.directory.find(msg.service->view()))
     return complete(msg.answer); // already removed
-  send_withdrawal(i->second->lease, {change_reason::request, msg.by}, msg.answer);
-  connection->rows.publications.erase(i);
+  auto left = make_publication(new_lease(msg.service), std::move(msg.named));
+  send_to_service(self, context, msg.service, client_left{left, msg.answer}, false);
 }
 
 void connection_client_state::send_withdrawal(const lease_ptr& lease, change_cause cause,

@@ -22,7 +22,7 @@ struct connection_client_state : actor_state, numerous_tag {
   void start(node_context_ptr context, connection_ptr connection);
 
   void on(publish_instances& msg);
-  void on(const withdraw_instances& msg);
+  void on(withdraw_instances& msg);
   void on(const subscribe_service& msg);
   void on(const unsubscribe_service& msg);
   void on(const publish_refused& msg);

@@ -81,6 +81,10 @@ void connection_client_state::keep_moved(const publication& x, steady_time now) 
 }
 
 void connection_client_state::on(const registered_elsewhere& msg) {
+  if (msg.removed && !moved_until) { // the close of this connection is still on its way
+    withdraw_instances request{msg.lease->service, nullptr};
+    return on(request);
+  }
   auto until = kept_until.find(msg.lease->service);
   if (until == kept_until.end())
     return;

@@ -34,6 +34,8 @@ struct withdraw_instances {
   ticket_ptr answer;
   /// As in `publish_instances`.
   shared_text by = {};
+  /// The instances that the request names, which an earlier connection may have published.
+  instance_list named = {};
 };
 
 /// The client subscribes to a selection of clusters of the service.

@@ -118,6 +118,13 @@ struct client_moved {
   publication_ptr what;
 };
 
+/// A client has deregistered instances that its connection has not published. It may have done so
+/// over an earlier one.
+struct client_left {
+  publication_ptr what;
+  ticket_ptr answer;
+};
+
 // --- to the service registry ---
 
 /// A service was spawned and needs a supervisor.
@@ -195,6 +202,15 @@ struct publish_refused {
 /// registration, which belongs to this lease, is removed.
 struct connection_superseded {
   lease_ptr lease;
+};
+
+/// A client of this node has deregistered the instances that belong to this lease of another node's
+/// connection. They are removed if that is the client's earlier connection.
+struct connection_left {
+  lease_ptr lease;
+  /// For repetitions: the version of the record, and since when its node is asked.
+  std::int64_t version = 0;
+  steady_time asked = never;
 };
 
 // --- to the `override_keeper` ---

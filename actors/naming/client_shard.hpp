@@ -35,6 +35,7 @@ struct client_shard_state : actor_state {
   void on(const service_asks_rows& msg);
   void on(sync_records& msg);
   void on(const connection_superseded& msg);
+  void on(const connection_left& msg);
   void on(const check_record& msg);
   void on(const cluster_changed& msg);
   void on(const service_gives_rows& msg);

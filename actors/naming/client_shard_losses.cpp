@@ -14,6 +14,10 @@ namespace {
 constexpr std::size_t walked_at_once = 2'000;
 constexpr milliseconds walk_pause{1};
 
+/// The node of an earlier connection is asked to end a record until it answers, or counts as down.
+constexpr milliseconds asking_interval{500};
+constexpr milliseconds asking_timeout{15'000};
+
 bool is_silent(const member& x) { return x.state == member_state::down && !x.dead; }
 
 } // namespace
@@ -110,6 +114,32 @@ void client_shard_state::on(const connection_superseded& msg) {
   auto x = cluster.replicas.find(*msg.lease);
   if (x && x->owner && is_alive(x->state) && cluster.now()->is_down(*x->owner))
     drop_replaced(*x);
+}
+
+void client_shard_state::on(const connection_left& msg) {
+  if (deferred(msg))
+    return;
+  auto& cluster = *context->cluster;
+  auto x = cluster.replicas.find(*msg.lease);
+  bool is_repeated = msg.asked != never;
+  if (!x || !x->owner || !is_alive(x->state) || (is_repeated && x->version != msg.version))
+    return;
+  replica gone{x->lease, x->version + 1,          record_state::removed, nullptr,
+               x->owner, context->clock.steady(), change_reason::request};
+  auto view = cluster.now();
+  if (view->is_down(*x->owner)) {
+    retract(x->lease, {stamp::kind::told, gone.version, gone.state, gone.owner, gone.gone_why},
+            {gone.gone_why});
+    records->announce(x->lease);
+    count_clients();
+  } else if (auto owner = cluster.peers.find(x->owner->node)) {
+    // Only that node knows whether the client has left it, see `answer_end_of_own`.
+    cluster.send(*owner, record_batch{.records = {record_of(*view, gone, gone.gone_since)}});
+    // It may have failed without this node knowing yet.
+    auto asked = is_repeated ? msg.asked : gone.gone_since;
+    if (gone.gone_since - asked < asking_timeout)
+      self->delayed_send(self, asking_interval, connection_left{x->lease, x->version, asked});
+  }
 }
 
 bool client_shard_state::drop_if_orphaned(const replica& x) {

@@ -188,7 +188,7 @@ void client_shard_state::answer_end_of_own(const replica& mine, std::int64_t ver
   auto& cluster = *context->cluster;
   auto now = context->clock.steady();
   auto owner = context->connections.table.find(mine.lease->client.ip);
-  if (owner && owner->moved)
+  if (owner && owner->is_left())
     return self->send(owner->actor.get(), registered_elsewhere{mine.lease, true});
   constexpr auto recently = 7s; // SDKs send a message every 5 s
   if (!owner || owner->ended || now - owner->active.load() > recently

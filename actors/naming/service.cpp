@@ -316,6 +316,27 @@ void service_state::end_superseded(const publication& x) {
   }
 }
 
+void service_state::on(const client_left& msg) {
+  end_left_behind(*msg.what);
+  complete(msg.answer);
+}
+
+void service_state::end_left_behind(const publication& x) {
+  if (x.lease->client.kind != client_kind::connection || x.lease->client.is_bridge()
+      || !holds(distro_rule::end_left_behind))
+    return;
+  for (auto* y : table->sharing_address(x)) {
+    auto& client = y->lease->client;
+    if (!is_connection(client.kind) || client.is_bridge()
+        || !publication_addresses(x).cover_most(*y))
+      continue;
+    if (client.kind == client_kind::remote_connection)
+      self->send(context->shard(client), connection_left{y->lease});
+    else if (auto old = context->connections.table.find(client.ip); old && old->is_left())
+      self->send(old->actor.get(), registered_elsewhere{y->lease, true});
+  }
+}
+
 /// Persistent instances are committed by the whole cluster. They take precedence over ephemeral
 /// ones, which a single node may have accepted at the same time. Those are only hidden, because
 /// this node may be behind, and the service already deleted.
@@ -351,6 +372,7 @@ void service_state::on(const client_deregister_service& msg) {
   if (on_request) {
     notify_moved(*gone, true);
     end_superseded(*gone);
+    end_left_behind(*gone); // other nodes may never have seen the new registration
   }
   note_use();
 }

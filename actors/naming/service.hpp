@@ -36,6 +36,7 @@ struct service_state : actor_state, numerous_tag {
   void on(const shard_asks_rows& msg);
   void on(const verify_connection& msg);
   void on(const client_moved& msg);
+  void on(const client_left& msg);
   void on(const shard_gives_rows& msg);
   void on(const rows_overdue& msg);
   void on(const caf::tick_atom& msg);
@@ -78,6 +79,9 @@ private:
   /// A client has registered or deregistered `x`. Removes earlier registrations of the same
   /// instances at nodes that are down.
   void end_superseded(const publication& x);
+  /// A client of this node has deregistered `x`. Ends what it has registered over earlier
+  /// connections.
+  void end_left_behind(const publication& x);
   void publish_view();
   /// Publishes the change if it is visible, notifies subscribers, and completes `answer`.
   void finish_change(bool visible, const ticket_ptr& answer);

@@ -124,17 +124,18 @@ void instance_of_connection(const rpc_call& call, instance_request& request) {
   bool registers = request.type == register_type;
   auto x = checked_instance(call, request, registers);
   auto owner = call.client->actor.get();
+  instance_list instances;
+  if (x)
+    instances.push_back(std::move(*x));
   if (!registers) {
     // As in Nacos, removes whatever the connection published for this service.
     caf::anon_send(owner, withdraw_instances{shared_service(call, request), deregister_ticket(call),
-                                             caller_with_user(call)});
+                                             caller_with_user(call), std::move(instances)});
     return;
   }
-  if (!x)
+  if (instances.empty())
     call.refuse(400, "Instance can not be null.");
-  choose_id(call, *x);
-  instance_list instances;
-  instances.push_back(std::move(*x));
+  choose_id(call, instances.front());
   caf::anon_send(owner, publish_instances{shared_service(call, request), std::move(instances),
                                           register_ticket(call), caller_with_user(call)});
 }
