@@ -178,6 +178,12 @@ public:
         f(item);
   }
 
+  template <class Condition>
+  bool any_of(Condition holds) const {
+    return std::ranges::any_of(chunks_,
+                               [&](auto& part) { return std::ranges::any_of(part, holds); });
+  }
+
   persistent_set() = default;
 
 private:

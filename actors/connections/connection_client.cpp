@@ -307,12 +307,21 @@ void connection_client_state::on(const client_disconnected& msg) {
   if (connection->listens)
     self->send(context->configs.listeners.get(), listening_client_gone{connection});
   if (!context->stopping && has_moved(msg.why))
-    return outlast_client();
+    return outlast_move();
+  auto& rows = connection->rows;
+  auto log_close = [&, instances = instances_text(rows),
+                    subscriptions = rows.subscriptions.size()](std::string_view when) {
+    logs::clients.info("connection-closed {} ({}): {}, removes {}{}; {} subscriptions",
+                       connection->info.id, connection->info.client_version, to_string(msg.why),
+                       instances, when, subscriptions);
+  };
+  if (!context->stopping && outlast_proxy(msg.why))
+    return log_close(rows.publications.empty() ? ""
+                                               : " later, because only a proxy may have stopped");
   context->access.callers.adopt(connection->caller, connection->info.id, context->clock.steady());
   // Remove the connection from the table first. Otherwise, a service that restarts now would take
   // over its data.
   context->connections.table.remove(connection->info.id);
-  auto& rows = connection->rows;
   if (context->stopping) {
     // The client reconnects to another node and keeps its instances. Don't report to subscribers or
     // other nodes that they were removed.
@@ -321,20 +330,16 @@ void connection_client_state::on(const client_disconnected& msg) {
                        connection->info.client_version);
     return self->quit();
   }
-  auto instances = instances_text(rows);
   for (auto& [service, x] : rows.publications)
     send_withdrawal(x->lease, {msg.why});
   for (auto& [service, x] : rows.subscriptions)
     send_to_service(self, context, service, client_unsubscribe_service{x->lease, {msg.why}});
   if (is_restart(origin))
     verify_with_services(); // services may know more of the failed actor than its rows contain
-  auto subscriptions = rows.subscriptions.size();
   rows = {};
   notify_fuzzy_watch();
   records->flush();
-  logs::clients.info("connection-closed {} ({}): {}, removes {}; {} subscriptions",
-                     connection->info.id, connection->info.client_version, to_string(msg.why),
-                     instances, subscriptions);
+  log_close("");
   self->quit();
 }
 

@@ -89,8 +89,17 @@ private:
   /// Whether the client's connection has closed because it moves to another node: it was asked to,
   /// or this node was paused.
   bool has_moved(change_reason why) const;
-  /// Keeps the instances of a client that has moved.
-  void outlast_client();
+  void outlast_move();
+  /// Keeps the instances of a closed connection until the client has registered them again.
+  /// @param late_until how long its late requests are answered
+  void outlast_client(steady_time at_most, steady_time late_until);
+  /// The address of one of its instances, unless the connection comes from there.
+  std::string address_behind_proxy() const;
+  /// @returns false unless a proxy may have closed the connection
+  bool outlast_proxy(change_reason why);
+  /// Ends the `doubt` if there is evidence. Otherwise, only lets the last instances of services
+  /// stay.
+  void weigh_close(steady_time now);
   void end_subscriptions();
   void keep_moved(const publication& x, steady_time now);
   void arm_for_moved();
@@ -119,6 +128,13 @@ private:
   /// instances of each service stay.
   std::optional<steady_time> moved_until;
   connection_rows::by_service<steady_time> kept_until;
+  steady_time kept_at_most = never;
+  struct doubted_close {
+    recent_closes::entry closed;
+    std::vector<publication_ptr> withdrawn = {};
+  };
+  /// Null unless it is unknown whether the client or only its proxy has closed the connection.
+  std::unique_ptr<doubted_close> doubt;
   alarm timer;
 };
 

@@ -47,22 +47,31 @@ bool connection_client_state::has_moved(change_reason why) const {
              && !cluster->peers.all().empty());
 }
 
-void connection_client_state::outlast_client() {
-  context->connections.table.set_moved(*connection);
+void connection_client_state::outlast_move() {
   auto& rows = connection->rows;
+  auto& terms = context->options.cluster;
   auto now = context->clock.steady();
   if (!rows.subscriptions.empty()) // before they end, so that a trace never misses both
     context->connections.subscriber_moved_at = now;
-  end_subscriptions();
-  rows.watches.clear();
-  notify_fuzzy_watch();
-  moved_until = now + late_requests;
-  for (auto& [service, x] : rows.publications)
-    keep_moved(*x, now);
-  arm_for_moved();
+  // After a long pause of this node, the others have already removed the instances.
+  auto latest =
+    connection->active.load() + std::max(terms.silent_clients_after, terms.dead_clients_after);
+  outlast_client(latest, now + late_requests);
   logs::clients.info(
     "client-moved {} ({}): its {} registrations stay until it repeats them elsewhere",
     connection->info.id, connection->info.client_version, rows.publications.size());
+}
+
+void connection_client_state::outlast_client(steady_time at_most, steady_time late_until) {
+  context->connections.table.set_moved(*connection);
+  end_subscriptions();
+  connection->rows.watches.clear();
+  notify_fuzzy_watch();
+  moved_until = late_until;
+  kept_at_most = at_most;
+  for (auto& [service, x] : connection->rows.publications)
+    keep_moved(*x, context->clock.steady());
+  arm_for_moved();
 }
 
 void connection_client_state::end_subscriptions() {
@@ -72,11 +81,8 @@ void connection_client_state::end_subscriptions() {
 }
 
 void connection_client_state::keep_moved(const publication& x, steady_time now) {
-  auto& terms = context->options.cluster;
-  // After a long pause of this node, the others have already removed the instances.
-  auto latest =
-    connection->active.load() + std::max(terms.silent_clients_after, terms.dead_clients_after);
-  kept_until[x.lease->service] = std::min(latest, now + terms.dead_clients_after);
+  kept_until[x.lease->service] =
+    std::min(kept_at_most, now + context->options.cluster.dead_clients_after);
   send_to_service(self, context, x.lease->service, client_moved{&x});
 }
 
@@ -101,6 +107,8 @@ void connection_client_state::arm_for_moved() {
 }
 
 void connection_client_state::remove_moved(steady_time now) {
+  if (doubt)
+    weigh_close(now);
   auto& publications = connection->rows.publications;
   std::vector<publication_ptr> due;
   for (auto& [service, until] : kept_until)

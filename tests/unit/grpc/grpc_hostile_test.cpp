@@ -13,6 +13,8 @@ using namespace nacre::test;
 namespace {
 
 const std::string health = "HealthCheckRequest";
+/// That of the connections. An instance with another address would outlast its connection.
+const std::string own_ip = "127.0.0.1";
 
 std::string instance_body(const std::string& service, const std::string& ip,
                           const std::string& type = "registerInstance") {
@@ -86,7 +88,7 @@ class attacked_node : public live_node {
 public:
   explicit attacked_node(options opts = {}) : live_node(std::move(opts)), bystander(address()) {
     connect_fully(bystander);
-    check_success(bystander.call("InstanceRequest", instance_body("mine", "10.0.0.1")),
+    check_success(bystander.call("InstanceRequest", instance_body("mine", own_ip)),
                   "InstanceResponse");
   }
 
@@ -159,7 +161,7 @@ TEST_CASE("a field of the wrong type gets code 502, unless it can be converted")
   check_error(client.call("SubscribeServiceRequest", R"({"subscribe":{}})"), 500, 502);
   check_error(client.call("NamingFuzzyWatchRequest", R"({"receivedGroupKeys":[[]]})"), 500, 502);
   check_success(client.call("InstanceRequest", R"({"serviceName":1,"type":"registerInstance",
-    "instance":{"ip":"1.1.1.1","port":"8081.7","weight":null,"healthy":"true","x":[{}],
+    "instance":{"ip":"127.0.0.1","port":"8081.7","weight":null,"healthy":"true","x":[{}],
     "metadata":{"a":1,"b":true,"c":null}}})"),
                 "InstanceResponse");
   CHECK(hosts_of(client, "1") == 1);
@@ -177,9 +179,9 @@ TEST_CASE("invalid requests get the same errors as from Nacos") {
   check_error(
     client.call("BatchInstanceRequest", R"({"serviceName":"s","type":"batchRegisterInstance"})"),
     500, 500);
-  for (auto& body : {instance_body("s", "not an ip"), instance_body("a@@b", "1.1.1.1"),
-                     instance_body(std::string(600, 's'), "1.1.1.1"),
-                     instance_body("s", std::string(200, '1'))}) {
+  for (auto& body :
+       {instance_body("s", "not an ip"), instance_body("a@@b", own_ip),
+        instance_body(std::string(600, 's'), own_ip), instance_body("s", std::string(200, '1'))}) {
     auto answer = client.call("InstanceRequest", body);
     CHECK(answer.type == "InstanceResponse");
     CHECK(codes_of(answer).result == 500);
@@ -278,7 +280,7 @@ TEST_CASE("an instance id of more than 1,024 characters is refused") {
     CAPTURE(length);
     bool fits = length == 1'024;
     auto instance =
-      R"({"ip":"1.1.1.1","port":80,"instanceId":")" + std::string(length, 'i') + "\"}";
+      R"({"ip":"127.0.0.1","port":80,"instanceId":")" + std::string(length, 'i') + "\"}";
     auto of = [&](const std::string& service, const std::string& type, const std::string& what) {
       return R"({"serviceName":")" + service + R"(","type":")" + type + "\"," + what + "}";
     };
@@ -303,7 +305,7 @@ TEST_CASE("at the limit of services, new ones are refused") {
   connect_fully(client);
   int refused = 0;
   for (int i = 0; i < 5; ++i) {
-    auto answer = client.call("InstanceRequest", instance_body("s" + std::to_string(i), "1.1.1.1"));
+    auto answer = client.call("InstanceRequest", instance_body("s" + std::to_string(i), own_ip));
     CHECK(answer.type == "InstanceResponse");
     refused += codes_of(answer).error == 503 ? 1 : 0;
   }
@@ -317,7 +319,7 @@ TEST_CASE("a message of 11 MiB fails only its own call, and one of 9 MiB is acce
   attacked_node node;
   sdk_client client(node.address());
   connect_fully(client);
-  check_success(client.call("InstanceRequest", instance_body("s", "1.1.1.1")), "InstanceResponse");
+  check_success(client.call("InstanceRequest", instance_body("s", own_ip)), "InstanceResponse");
   auto padded = [](std::size_t mib) { return "{\"x\":\"" + std::string(mib << 20, 'x') + "\"}"; };
   for (int i = 0; i < 3; ++i) {
     CHECK(client.call(health, padded(11)).type.empty());
@@ -338,13 +340,13 @@ TEST_CASE("a message of 11 MiB fails only its own call, and one of 9 MiB is acce
 static std::chrono::steady_clock::duration check_requests_without_a_setup() {
   attacked_node node;
   sdk_client stranger(node.address());
-  check_error(stranger.call("InstanceRequest", instance_body("s", "1.1.1.1")), 500, 301);
+  check_error(stranger.call("InstanceRequest", instance_body("s", own_ip)), 500, 301);
   CHECK(stranger.call(health, "{}").type.empty());
   CHECK(stranger.status.error_code() == grpc::StatusCode::UNAVAILABLE);
 
   check_success(stranger.call("ServerCheckRequest", "not even read"), "ServerCheckResponse");
   auto began = std::chrono::steady_clock::now();
-  check_error(stranger.call("InstanceRequest", instance_body("s", "1.1.1.1")), 500, 301);
+  check_error(stranger.call("InstanceRequest", instance_body("s", own_ip)), 500, 301);
   return std::chrono::steady_clock::now() - began;
 }
 
@@ -364,7 +366,7 @@ TEST_CASE("requests that arrive before the setup wait for it") {
   std::vector<std::future<remote_message>> early;
   for (int i = 0; i < 20; ++i)
     early.push_back(
-      client.start_call("InstanceRequest", instance_body("s" + std::to_string(i), "1.1.1.1")));
+      client.start_call("InstanceRequest", instance_body("s" + std::to_string(i), own_ip)));
   client.call("ServerCheckRequest", "{}"); // the server reads this after the requests above
   client.write("ConnectionSetupRequest", "not a setup");
   client.write("ConnectionSetupRequest", R"({"labels":{"module":"naming"}})");
@@ -388,7 +390,7 @@ TEST_CASE("a second setup changes nothing, on the same stream or another one") {
   sdk_client client(node.address());
   client.connect("naming", "{}");
   CHECK(client.next()->type == "SetupAckRequest");
-  check_success(client.call("InstanceRequest", instance_body("s", "1.1.1.1")), "InstanceResponse");
+  check_success(client.call("InstanceRequest", instance_body("s", own_ip)), "InstanceResponse");
   for (int i = 0; i < 100; ++i)
     client.write("ConnectionSetupRequest",
                  R"({"labels":{"module":"naming"},"abilityTable":{"fuzzyWatch":true}})");
@@ -417,7 +419,7 @@ TEST_CASE("a connection continues with its newer stream if the older one has end
   attacked_node node;
   sdk_client client(node.address());
   connect_fully(client);
-  check_success(client.call("InstanceRequest", instance_body("s", "1.1.1.1")), "InstanceResponse");
+  check_success(client.call("InstanceRequest", instance_body("s", own_ip)), "InstanceResponse");
   grpc::ClientContext context;
   auto other = client.another_stream(context);
   other->Write(sdk_client::payload("ConnectionSetupRequest",
@@ -515,7 +517,7 @@ TEST_CASE("garbage on a stream is ignored") {
   attacked_node node;
   sdk_client client(node.address());
   connect_fully(client);
-  check_success(client.call("InstanceRequest", instance_body("s", "1.1.1.1")), "InstanceResponse");
+  check_success(client.call("InstanceRequest", instance_body("s", own_ip)), "InstanceResponse");
   for (int i = 0; i < 20; ++i)
     for (auto type : {"", "x", "InstanceRequest", "NotifySubscriberResponse", "ErrorResponse",
                       "ClientDetectionResponse", "ServerCheckRequest", "Response"})
@@ -565,9 +567,8 @@ static std::chrono::steady_clock::duration check_ends_of_streams() {
     auto client = std::make_unique<sdk_client>(node.address());
     connect_fully(*client);
     for (int i = 0; i < 50; ++i)
-      check_success(
-        client->call("InstanceRequest", instance_body("s" + std::to_string(i), "1.1.1.1")),
-        "InstanceResponse");
+      check_success(client->call("InstanceRequest", instance_body("s" + std::to_string(i), own_ip)),
+                    "InstanceResponse");
     auto began = std::chrono::steady_clock::now();
     if (way == 0)
       client->close_half();
@@ -580,7 +581,7 @@ static std::chrono::steady_clock::duration check_ends_of_streams() {
     if (way == 0)
       CHECK(client->ended());
     if (way < 2) // the TCP connection is still open, but not registered
-      check_error(client->call("InstanceRequest", instance_body("s0", "1.1.1.1")), 500, 301);
+      check_error(client->call("InstanceRequest", instance_body("s0", own_ip)), 500, 301);
   }
   return slowest;
 }
@@ -682,7 +683,7 @@ static void check_pushes_to_a_deaf_client(options opts, std::chrono::millisecond
     return false;
   };
   for (int i = 0; i < 5; ++i) {
-    auto ip = "1.1.1." + std::to_string(i);
+    auto ip = "127.0.0." + std::to_string(i);
     check_success(writer.call("InstanceRequest", instance_body("s", ip)), "InstanceResponse");
     CHECK(hears_of(node.bystander, ip));
     CHECK(hears_of(deaf, ip));
@@ -707,7 +708,7 @@ TEST_CASE("a client that doesn't read its stream still notices that the node has
   grpc::ClientContext context;
   auto stream = client.another_stream(context);
   stream->Write(sdk_client::payload("ConnectionSetupRequest", "{}"));
-  check_success(client.call("InstanceRequest", instance_body("s", "1.1.1.1")), "InstanceResponse");
+  check_success(client.call("InstanceRequest", instance_body("s", own_ip)), "InstanceResponse");
   auto all = node.context->connections.table.all();
   REQUIRE(all.size() == 1);
   auto& link = *all.front()->link;
@@ -722,7 +723,7 @@ TEST_CASE("a client that doesn't read its stream still notices that the node has
     return client.call(health, "{}").type.empty()
            && client.status.error_code() == grpc::StatusCode::UNAVAILABLE;
   }));
-  check_error(client.call("InstanceRequest", instance_body("s", "1.1.1.1")), 500, 301);
+  check_error(client.call("InstanceRequest", instance_body("s", own_ip)), 500, 301);
   CHECK(node.eventually([&] { return node.context->naming.instances == 0; }));
   CHECK(node.eventually(nothing_waits));
   context.TryCancel();

@@ -190,7 +190,8 @@ void play(live_node& node, const json_value& recording, const tokens& known = {}
   for (auto& session : recording["sessions"].elements())
     players.emplace_front(node, known, session.elements());
   while (!players.empty()) {
-    auto patience = players.size() > 1 ? 300ms : 5s;
+    // The recorded instances have other addresses than the clients, so they count as proxied.
+    auto patience = players.size() > 1 ? 300ms : 15s;
     auto ready =
       std::find_if(players.begin(), players.end(), [&](player& x) { return x.step(patience); });
     REQUIRE_MESSAGE(ready != players.end(), "nobody can go on");

@@ -50,12 +50,15 @@ public:
 
   using admission = connection_table::admission;
 
+  /// Of new connections. Instances with other addresses count as behind a proxy.
+  std::string peer_ip = "10.9.9.9";
+
   client connect(const std::string& id, admission wanted = admission::admitted) {
     client x;
     x.link = std::make_shared<recording_link>();
     connection_info info;
     info.id = id;
-    info.client_ip = info.remote_ip = "10.9.9.9";
+    info.client_ip = info.remote_ip = peer_ip;
     info.client_version = "Nacos-Java-Client:v2.5.1";
     x.connection = std::make_shared<nacre::connection>(std::move(info), x.link, now());
     x.link->connection = x.connection;
@@ -182,6 +185,7 @@ TEST_CASE("a deregistration removes only instances of its own connection") {
 
 TEST_CASE("an instance of two connections is listed once, until both have removed it") {
   connection_fixture node;
+  node.peer_ip = "1.1.1.1";
   auto a = node.connect("1_a_1");
   auto b = node.connect("2_b_2");
   node.publish(a, "s", {"1.1.1.1"});
@@ -222,6 +226,7 @@ TEST_CASE("a stopping node keeps the instances of the connections that it closes
 
 TEST_CASE("the log names the instances that are removed with a connection") {
   connection_fixture node;
+  node.peer_ip = "1.1.1.1";
   auto a = node.connect("1_a_1");
   node.publish(a, "s", {"1.1.1.1", "1.1.1.2", "1.1.1.3", "1.1.1.4", "1.1.1.5", "1.1.1.6"});
   auto b = node.connect("2_b_2");
@@ -527,6 +532,7 @@ TEST_CASE("a persistent service refuses ephemeral instances, and no row is left"
 
 TEST_CASE("a fuzzy watch reports existing, new and removed services") {
   connection_fixture node;
+  node.peer_ip = "1.1.1.1";
   auto a = node.connect("1_a_1");
   auto b = node.connect("2_b_2");
   node.publish(a, "s1", {"1.1.1.1"});
@@ -660,6 +666,7 @@ TEST_CASE("a client with too many unread notices is disconnected") {
 
 TEST_CASE("a fuzzy watch reports a limited number of services, and others when some are removed") {
   connection_fixture node;
+  node.peer_ip = "1.1.1.1";
   auto b = node.connect("2_b_2");
   pending_write write;
   caf::anon_send(b.connection->actor.get(),
@@ -802,6 +809,7 @@ TEST_CASE("if any actor is killed, instances of open connections stay, and other
 
 TEST_CASE("instances of a client that was asked to move stay until it registers them again") {
   connection_fixture x;
+  x.peer_ip = "10.0.0.1";
   auto old = x.connect("1");
   x.publish(old, "s", {"10.0.0.1"});
   x.settle();
@@ -826,6 +834,7 @@ TEST_CASE("instances of a client that was asked to move stay until it registers 
 
 TEST_CASE("a client that moves may register again before its old connection closes") {
   connection_fixture x;
+  x.peer_ip = "10.0.0.1";
   auto old = x.connect("1");
   x.publish(old, "s", {"10.0.0.1"});
   x.publish(old, "not repeated", {"10.0.0.1"});
@@ -899,6 +908,7 @@ TEST_CASE("a failed actor still keeps the instances of a client that has moved")
 TEST_CASE("the history has a removal only when an instance leaves the list") {
   for (int others : {0, 100}) {
     connection_fixture node;
+    node.peer_ip = "1.1.1.1";
     for (int i = 0; i < others; ++i)
       node.register_instance("s", "10.1.0." + std::to_string(i));
     auto removed = [&] {

@@ -1,0 +1,89 @@
+// The part of `connection_client` for a connection that a proxy or NAT has closed. Either the
+// provider has ended, or only the proxy. Its instances stay if there is evidence for the latter, or
+// as long as callers have no others.
+#include <algorithm>
+
+#include "actors/cluster/distro_rules.hpp"
+#include "actors/connections/connection_client.hpp"
+
+namespace nacre {
+
+namespace {
+
+/// SDKs have registered again within this time after the restart of a proxy.
+constexpr milliseconds proxy_grace{8'000};
+
+/// Whether callers have nothing to call without `x`, in any cluster or site.
+bool is_last_usable(const service_view& service, const publication& x) {
+  auto serves = [&](const publication& y) {
+    return std::ranges::any_of(y.instances,
+                               [&](auto& one) { return is_usable(service.effective(one)); });
+  };
+  auto is_other = [&](const publication_ptr& y) { return y->lease != x.lease && serves(*y); };
+  auto has_instances = [](const foreign_source& site) { return !site.list->instances.empty(); };
+  return serves(x) && !service.publications.any_of(is_other)
+         && !(service.foreign && std::ranges::any_of(service.foreign->sources, has_instances));
+}
+
+} // namespace
+
+std::string connection_client_state::address_behind_proxy() const {
+  std::string_view address;
+  for (auto& [service, x] : connection->rows.publications)
+    for (auto& one : x->instances) {
+      if (one.ip == connection->info.remote_ip)
+        return {};
+      address = std::max<std::string_view>(address, one.ip); // the rows have no fixed order
+    }
+  return std::string(address);
+}
+
+bool connection_client_state::outlast_proxy(change_reason why) {
+  if (why != change_reason::connection_closed || connection->info.id.starts_with(bridge_prefix)
+      || !holds(distro_rule::outlast_proxies))
+    return false;
+  auto now = context->clock.steady();
+  recent_closes::entry closed{connection->info.remote_ip, address_behind_proxy(), now};
+  if (closed.instance_ip.empty())
+    return false;
+  context->connections.closes.add(closed);
+  doubt = std::make_unique<doubted_close>(std::move(closed));
+  // Other nodes may report their closes only at the end of a window.
+  auto evidence_until = now + context->options.cluster.sync_window + recent_closes::together;
+  outlast_client(now + proxy_grace, std::min(evidence_until, now + proxy_grace));
+  remove_moved(now);
+  return true;
+}
+
+/// An instance that others can replace leaves immediately, because its provider may be dead. The
+/// evidence may come a moment later, and then it returns.
+void connection_client_state::weigh_close(steady_time now) {
+  auto is_last = [this](const publication& x, bool is_gone) {
+    auto view = context->naming.directory.find(x.lease->service->view());
+    return view && !(is_gone && view->was_deregistered) && is_last_usable(*view, x);
+  };
+  // The others have left at the same time, for example at other nodes.
+  auto is_missed = [&](const publication_ptr& x) { return is_last(*x, true); };
+  if (context->connections.closes.has_other(doubt->closed)
+      || std::ranges::any_of(doubt->withdrawn, is_missed)) {
+    auto ended = std::move(doubt);
+    for (auto& x : ended->withdrawn) {
+      connection->rows.publications[x->lease->service] = x;
+      send_publish(x, {change_reason::connection_closed}, nullptr);
+      records->changed(x);
+      keep_moved(*x, now);
+    }
+    return;
+  }
+  for (auto& [service, x] : connection->rows.publications)
+    if (!is_last(*x, false)) {
+      kept_until[service] = now;
+      doubt->withdrawn.push_back(x);
+    }
+  if (now >= *moved_until)
+    doubt->withdrawn.clear();
+  auto waited = now - doubt->closed.at;
+  timer.set(self, now + std::clamp(waited, milliseconds(1), recent_closes::together), now);
+}
+
+} // namespace nacre
