@@ -46,11 +46,6 @@ public:
     CHECK(run_until([&] { return prepared.done(); }, 30s));
   }
 
-  void lose_disk(std::size_t i) {
-    nodes[i].disk = std::make_shared<memory_disk>();
-    nodes[i].services = {};
-  }
-
   /// All contents that queries on this node may ask for.
   std::vector<named_content> named_at(std::size_t i) const {
     std::vector<named_content> all;

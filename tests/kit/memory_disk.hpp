@@ -103,6 +103,8 @@ public:
     return archive_->archive;
   }
 
+  bool is_used() const { return contents_.identity.self != raft::nobody; }
+
   /// The log and the snapshot, even if the disk fails.
   const raft::stored_member& member() const { return contents_.member; }
 

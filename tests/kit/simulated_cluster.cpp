@@ -2,7 +2,9 @@
 
 #include <array>
 
+#include "actors/store/replicated_state.hpp"
 #include "protocol/text/json_reader.hpp"
+#include "protocol/wire/store_codec.hpp"
 #include "tests/kit/actor_tree.hpp"
 
 namespace nacre::test {
@@ -52,7 +54,8 @@ void simulated_cluster::save_for_restarts() {
     if (x.context && x.stalled.empty()) {
       if (auto time = x.context->clock.common.saved(x.context->clock.steady()))
         x.time = time;
-      x.services.update(*x.context);
+      if (x.services.update(*x.context))
+        x.services_file = x.services.to_bytes();
     }
 }
 
@@ -77,7 +80,10 @@ void simulated_cluster::start(std::size_t i, const std::vector<std::size_t>& lis
   x.context = std::make_shared<node_context>(own_options, 2, std::move(clocks));
   if (x.time)
     x.context->clock.common.restore(*x.time, steady_of(i));
-  x.services.restore(*x.context, x.services.to_bytes());
+  x.context->warm_up.is_restart = x.disk->is_used();
+  x.services = {};
+  if (x.services_file)
+    x.services.restore(*x.context, *x.services_file);
   ++x.starts;
   if (!is_standalone)
     join_cluster(i, members);
@@ -119,6 +125,33 @@ void simulated_cluster::leave(std::size_t i) {
     self->request(cluster->membership.get(), caf::infinite, leave_cluster{});
   run(step_length);
   crash(i);
+}
+
+void simulated_cluster::lose_disk(std::size_t i) {
+  nodes[i].disk = std::make_shared<memory_disk>();
+  nodes[i].services_file.reset();
+  nodes[i].time.reset();
+}
+
+void simulated_cluster::restore_on_new_disk(std::size_t i) {
+  nodes[i].disk->fails.clear();
+  auto old = nodes[i].disk->load().value();
+  auto state = old.state.empty() ? replicated_state() : replicated_state::load(old.state);
+  auto last = old.member.base;
+  for (auto& x : old.member.entries) {
+    last = x.at;
+    if (x.kind == raft::entry_kind::command)
+      state.apply(decode_request(x.data), last.index);
+  }
+  lose_disk(i);
+  store_identity identity{rng() | 1, rng() | 1};
+  raft::membership alone{{identity.self}, {}};
+  nodes[i].disk->found(identity, alone);
+  raft::disk_round round;
+  round.vote = raft::vote_state{old.member.vote.term, raft::nobody};
+  round.state = raft::state_image{last, alone, std::make_shared<const std::string>(state.save())};
+  round.commit = last.index;
+  nodes[i].disk->write(round);
 }
 
 void simulated_cluster::stall(std::size_t i) {
@@ -260,7 +293,7 @@ simulated_cluster::client simulated_cluster::connect(std::size_t i, std::string 
   x.link = std::make_shared<test_link>(*this);
   connection_info info;
   info.id = std::to_string(now_ms()) + "_10.9.9.9_" + std::to_string(++connections_);
-  info.client_ip = info.remote_ip = "10.9.9.9";
+  info.client_ip = info.remote_ip = peer_ip;
   info.client_version = std::move(version);
   info.connected_at = nodes[i].context->clock.wall();
   x.connection = std::make_shared<connection>(std::move(info), x.link, steady_of(i));
@@ -287,9 +320,16 @@ pending_write simulated_cluster::publish(client& x, const std::string& service,
   return write;
 }
 
-pending_write simulated_cluster::withdraw(client& x, const std::string& service) {
+pending_write simulated_cluster::withdraw(client& x, const std::string& service,
+                                          const std::string& ip) {
   pending_write write;
-  caf::anon_send(x.connection->actor.get(), withdraw_instances{key(service), write.ticket()});
+  withdraw_instances request{key(service), write.ticket()};
+  if (!ip.empty()) {
+    auto& named = request.named.emplace_back();
+    named.ip = ip;
+    named.port = 80;
+  }
+  caf::anon_send(x.connection->actor.get(), std::move(request));
   return write;
 }
 

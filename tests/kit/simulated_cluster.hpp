@@ -36,8 +36,9 @@ public:
     std::shared_ptr<memory_disk> disk = std::make_shared<memory_disk>();
     /// Survives a crash.
     std::optional<saved_time> time = {};
-    /// Survives a crash.
     remembered_services services = {};
+    /// The last save of `services`. Survives a crash.
+    std::optional<std::string> services_file = {};
     /// How its steady clock differs from the true time.
     std::int64_t steady_offset_us = 0;
     std::int64_t steady_rate_ppm = 0;
@@ -45,6 +46,8 @@ public:
     std::vector<caf::actor> stalled = {};
     /// Its machine has died, so its peers don't see its connections close.
     bool is_silent = false;
+    /// A firewall keeps `simulated_connection`s away from it.
+    bool is_firewalled = false;
   };
 
   explicit simulated_cluster(std::uint64_t seed, std::size_t count = 3);
@@ -60,6 +63,10 @@ public:
   void crash(std::size_t i);
   /// Stops the node and informs its peers.
   void leave(std::size_t i);
+  /// Gives a stopped node an empty data folder.
+  void lose_disk(std::size_t i);
+  /// Does to a stopped node's data what a backup and a restore on a new disk do.
+  void restore_on_new_disk(std::size_t i);
   /// Pauses the process, as SIGSTOP does. Its connections stay open.
   void stall(std::size_t i);
   void resume(std::size_t i);
@@ -145,7 +152,8 @@ public:
   void disconnect(client& x) { end_connection(x.connection, change_reason::connection_closed); }
   pending_write publish(client& x, const std::string& service, const std::string& ip);
   pending_write publish(client& x, const std::string& service, instance_list what);
-  pending_write withdraw(client& x, const std::string& service);
+  /// @param ip that the request names, if any
+  pending_write withdraw(client& x, const std::string& service, const std::string& ip = {});
   pending_write subscribe(client& x, const std::string& service);
 
   std::vector<node> nodes;
@@ -153,6 +161,8 @@ public:
   std::shared_ptr<nacos_model> nacos;
   std::shared_ptr<simulated_network> net;
   options node_options;
+  /// Where `connect` comes from. Instances with other addresses count as behind a proxy.
+  std::string peer_ip = "10.9.9.9";
   /// The only node runs without a cluster.
   bool is_standalone = false;
   /// Whether each start of a node gets a random election timeout.

@@ -229,6 +229,7 @@ TEST_CASE("removals of unknown instances are remembered, unless memory is short"
 
 TEST_CASE("instances of a connection are visible everywhere, and removed with it") {
   running_cluster cluster;
+  cluster.peer_ip = "2.2.2.2";
   auto a = cluster.connect(1);
   cluster.publish(a, "s", "2.2.2.2");
   cluster.run(100ms);
@@ -495,6 +496,7 @@ TEST_CASE("a node that was paused is not ready before it has loaded the data aga
 
 TEST_CASE("a node that was paused keeps the instances of clients that have left it meanwhile") {
   running_cluster cluster;
+  cluster.peer_ip = "2.2.2.2";
   auto moves = cluster.connect(1), dies = cluster.connect(1);
   cluster.publish(moves, "moves", "2.2.2.2");
   cluster.publish(dies, "dies", "3.3.3.3");

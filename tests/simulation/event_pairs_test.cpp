@@ -1,5 +1,6 @@
 // Two ordinary events, the second while the first lasts or right after it. The seed names the pair.
 // "I17"  No node replaces a subscriber's usable list by an unusable one.
+// "I18"  A deregistered instance leaves all lists within 2 s, and no move strands a client.
 // "I4"   In the end, each subscriber has exactly the providers that are in service.
 // Operators are careful: they never take out the last provider. The commands that guard against
 // this run in tests/system/pairs/.
@@ -34,11 +35,17 @@ enum class event : std::uint8_t {
   restart_of_all,
   actor_restart,
   new_registration,
+  proxy_restart,
+  new_disk,
+  restore,
+  full_disk,
+  early_stop,
 };
-constexpr std::size_t event_count = 10;
-constexpr std::array<std::string_view, event_count> event_names = {
-  "offline", "weight 0", "deployment",     "parallel deployment", "drain",
-  "kill",    "silence",  "restart of all", "actor restart",       "new registration"};
+constexpr auto event_names = std::to_array<std::string_view>(
+  {"offline", "weight 0", "deployment", "parallel deployment", "drain", "kill", "silence",
+   "restart of all", "actor restart", "new registration", "proxy restart", "new disk", "restore",
+   "full disk", "early stop"});
+constexpr std::size_t event_count = event_names.size();
 
 struct event_pair {
   explicit event_pair(std::uint64_t seed)
@@ -67,6 +74,8 @@ struct provider : simulated_provider {
   bool is_taken = false;
   /// Until when responses may lack it, because it has deregistered itself.
   std::int64_t absent_until_ms = 0;
+  /// When its proxy last closed its connection.
+  std::int64_t cut_ms = -1;
 };
 
 class pair_simulation : public simulated_cluster {
@@ -77,11 +86,22 @@ public:
     node_options = {}; // the default timeouts
     for (int i = pair_.has(event::parallel_deployment) ? 300 : 1; i > 0; --i)
       services_.push_back("s" + std::to_string(i));
+    unsigned proxied_percent = pair_.has(event::proxy_restart) ? 80 : chance(25) ? 50 : 0;
+    auto any_sdk = [&] { return sdk_setup{chance(50), chance(proxied_percent)}; };
     for (auto i = 2 + pick(2); i > 0; --i)
-      providers_.emplace_back(*this, "1.1.1." + std::to_string(i), services_, chance(75));
+      providers_.emplace_back(*this, "1.1.1." + std::to_string(i), services_,
+                              chance(75) ? std::optional(any_sdk()) : std::nullopt);
     for (int i = 0; i < 3; ++i)
-      subscribers_.emplace_back(*this, services_,
+      subscribers_.emplace_back(*this, services_, any_sdk(),
                                 [this](auto& service, bool is_push) { judge(service, is_push); });
+    // Otherwise, clients could be left without any node for longer than the timeouts.
+    auto takes_a_node = [](event x) {
+      return x == event::kill || x == event::silence || x == event::new_disk
+             || x == event::full_disk;
+    };
+    if (!is_standalone && !pair_.has(event::silence)
+        && !(takes_a_node(pair_.first) && takes_a_node(pair_.second)) && chance(30))
+      nodes[pick(nodes.size())].is_firewalled = true;
     start_all();
     after_step = [this] { tend(); };
   }
@@ -115,10 +135,24 @@ public:
 
 private:
   void tend() {
-    for (auto& x : providers_)
+    for (auto& x : providers_) {
       x.step();
+      judge_departure(x);
+    }
     for (auto& x : subscribers_)
       x.step();
+    for_each_connection([this](auto& x) {
+      if (x.is_stranded())
+        fail("I18: a client was sent to a node that it can't reach");
+    });
+  }
+
+  void for_each_connection(const std::function<void(simulated_connection&)>& f) {
+    for (auto& x : providers_)
+      if (x.grpc)
+        f(*x.grpc);
+    for (auto& x : subscribers_)
+      f(x.grpc);
   }
 
   /// Runs the scripts until `condition()`, or for at most `patience`.
@@ -149,9 +183,26 @@ private:
   }
 
   void judge(const std::string& service, bool is_push) {
-    auto counts = [&](auto& x) { return !x.is_out && (is_push || now_ms() > x.absent_until_ms); };
+    auto counts = [&](auto& x) {
+      return !x.is_out && (is_push || now_ms() > x.absent_until_ms) && !seems_killed(x);
+    };
     if (std::ranges::any_of(providers_, counts))
       fail("I17: a " + std::string(is_push ? "push" : "response") + " empties " + service);
+  }
+
+  /// A provider that its proxy has disconnected only stays listed for 8 s, and only if it is needed
+  /// at that moment or other connections close with it.
+  bool seems_killed(const provider& x) {
+    bool is_away = x.cut_ms >= x.registered_ms || now_ms() < x.registered_ms + 200;
+    return x.cut_ms >= 0 && is_away && (now_ms() >= x.cut_ms + 8'000 || last_exit_ms_ >= x.cut_ms);
+  }
+
+  void judge_departure(const provider& x) {
+    if (!x.deregistered_ms || now_ms() != *x.deregistered_ms + 2'000 || pair_.has(event::silence))
+      return;
+    for (std::size_t i = 0; i < nodes.size(); ++i)
+      if (ready(i) && shown(i, services_.front()).contains(x.ip))
+        fail("I18: node " + std::to_string(i) + " still lists " + x.ip);
   }
 
   /// Without a majority, a command may or may not have changed a provider.
@@ -167,7 +218,8 @@ private:
   }
 
   bool has_majority() const {
-    return std::ranges::count(nodes, false, &node::is_silent) * 2 > std::ssize(nodes);
+    return std::ranges::any_of(nodes,
+                               [](auto& x) { return x.context && x.context->store.is_current; });
   }
 
   // --- steps ---
@@ -204,6 +256,8 @@ private:
   script::value_type change(std::function<bool(const node_context&)> may_send,
                             std::function<replicated::command(const service_ref&)> command) {
     return [=, this, writes = std::vector<pending_write>(), next_ms = std::int64_t{0}]() mutable {
+      if (!writes.empty())
+        last_exit_ms_ = now_ms();
       auto has_worked = [](auto& x) { return x.done() && x.code() == ec::none; };
       if (!writes.empty() && std::ranges::all_of(writes, has_worked))
         return true;
@@ -282,6 +336,8 @@ private:
     x.is_taken = true;
     if (what == event::new_registration)
       return register_again(x);
+    if (what == event::early_stop)
+      return stop_early(x);
     bool is_offline = what == event::offline;
     scripts_.push_back({take_out(x, {is_offline ? 1.0 : 0.0, !is_offline, {}})});
   }
@@ -290,12 +346,96 @@ private:
     scripts_.push_back({act([this, &x] {
                           note("deregister ", x.ip);
                           x.absent_until_ms = now_ms() + 500;
+                          last_exit_ms_ = now_ms();
                           x.deregister();
                         }),
                         pause(0, chance(50) ? 0 : 300), act([this, &x] {
                           note("register ", x.ip);
                           x.start();
                           x.is_taken = false;
+                        })});
+  }
+
+  /// It stops between a new connection and its next registration. If the other event causes no such
+  /// moment, an operator moves it.
+  void stop_early(provider& x) {
+    auto stop = [this, &x, moves = pause(0, 15'000)]() mutable {
+      auto* at = asked_node();
+      if (!at || !lists_in_all(*at, [&](auto& other) { return &other != &x && !other.is_out; }))
+        return false;
+      if (x.grpc && !x.grpc->is_new()) {
+        if (moves() && x.grpc->node() && x.grpc->current()->asked_to_move.load() == never)
+          caf::anon_send(x.grpc->current()->actor.get(), reset_connection{});
+        return false;
+      }
+      note("stop ", x.ip, " early");
+      x.is_out = true;
+      last_exit_ms_ = now_ms();
+      x.stop(true);
+      return true;
+    };
+    scripts_.push_back({stop, pause(2'500, 10'000), act([&x] { x.start(); }), bring_back(x),
+                        act([&x] { x.is_out = x.is_taken = false; })});
+  }
+
+  void restart_proxy() {
+    note("restart the proxy");
+    auto back_ms = now_ms() + static_cast<std::int64_t>(pick(2'000));
+    for (auto& x : subscribers_)
+      x.grpc.lose_proxy(back_ms);
+    for (auto& x : providers_)
+      if (x.grpc && x.grpc->lose_proxy(back_ms)) {
+        x.cut_ms = now_ms();
+        // Nodes that each remove one instance need a message to notice that it was the last.
+        x.absent_until_ms = now_ms() + 3 * to_ms(step_length);
+      }
+    scripts_.push_back({pause(0, 4'000)});
+  }
+
+  /// Waits until another node has the data.
+  script::value_type replace_disk(std::size_t i) {
+    return [=, this] {
+      auto keeps_data = [&](const node& x) {
+        return &x != &nodes[i] && x.context && x.context->store.is_current
+               && why_no_configs(*x.context) == obstacle::none;
+      };
+      if (std::ranges::none_of(nodes, keeps_data))
+        return false;
+      note("replace the disk of node ", i);
+      stop_node(i, true)();
+      lose_disk(i);
+      return true;
+    };
+  }
+
+  /// From a backup with the newest data.
+  void restore() {
+    auto end_of_log = [](const node& x) {
+      auto& log = x.disk->member();
+      auto last = log.entries.empty() ? log.base : log.entries.back().at;
+      return std::tuple(!x.is_silent, last.term, last.index);
+    };
+    auto newest =
+      static_cast<std::size_t>(std::ranges::max_element(nodes, {}, end_of_log) - nodes.begin());
+    note("restore node ", newest);
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+      stop_node(i, true)();
+      i == newest ? restore_on_new_disk(i) : lose_disk(i);
+      scripts_.push_back(
+        {pause(1'000, i == newest ? 3'000 : 15'000), start_node(i), pause(0, 5'000)});
+    }
+  }
+
+  void fill_disk(std::size_t i) {
+    note("fill the disk of node ", i);
+    auto disk = nodes[i].disk;
+    disk->is_full = true;
+    disk->fails = "no space left";
+    if (!is_standalone && pair_.has(event::offline))
+      return; // the subscribers of this node must get the change elsewhere
+    scripts_.push_back({pause(0, 5'000), pause(0, 70'000), act([=, this] {
+                          note("free the disk of node ", i);
+                          disk->fails.clear();
                         })});
   }
 
@@ -360,6 +500,18 @@ private:
       case event::actor_restart:
         restart_actor(i);
         break;
+      case event::proxy_restart:
+        restart_proxy();
+        break;
+      case event::new_disk:
+        scripts_.push_back({replace_disk(i), pause(0, 20'000), start_node(i), pause(0, 5'000)});
+        break;
+      case event::restore:
+        restore();
+        break;
+      case event::full_disk:
+        fill_disk(i);
+        break;
       default:
         begin_for_providers(what);
     }
@@ -370,6 +522,8 @@ private:
   std::list<provider> providers_;
   std::list<simulated_subscriber> subscribers_;
   std::list<script> scripts_;
+  /// When a provider last left the lists on purpose, or was about to.
+  std::int64_t last_exit_ms_ = -1;
   std::string violation_;
 };
 
@@ -379,7 +533,7 @@ TEST_CASE("simulation: no two ordinary events take the last usable instance from
   auto play = [](std::uint64_t seed) {
     event_pair pair(seed);
     for (std::size_t nodes : {3, 1})
-      if (nodes > 1 || !pair.has(event::silence))
+      if (nodes > 1 || !(pair.has(event::silence) || pair.has(event::new_disk)))
         if (auto violation = pair_simulation(seed, nodes).play(); !violation.empty())
           FAIL_CHECK(pair.text() << " on " << nodes << " nodes: " << violation);
   };
@@ -397,6 +551,31 @@ TEST_CASE("simulation: calls fail after a restart if any instance ends the warm-
         is_noticed = pair_simulation(seed, nodes).play().starts_with("I17");
       CHECK_MESSAGE(is_noticed, event_pair(seed).text(), " on ", nodes, " nodes");
     }
+}
+
+TEST_CASE("simulation: proxies, firewalls and disks cause failures without the rule for each"
+          * doctest::skip(!is_long_run)) {
+  struct row {
+    distro_rule rule;
+    event first;
+    event second;
+    std::string_view invariant;
+  };
+  for (auto [rule, first, second, invariant] : std::to_array<row>({
+         {distro_rule::outlast_proxies, event::offline, event::proxy_restart, "I17"},
+         {distro_rule::await_unknown_services, event::offline, event::restore, "I17"},
+         {distro_rule::await_unknown_services, event::new_disk, event::restart_of_all, "I17"},
+         {distro_rule::end_left_behind, event::early_stop, event::drain, "I18"},
+         {distro_rule::leave_choice_of_node, event::offline, event::drain, "I18"},
+         {distro_rule::hand_over_clients, event::full_disk, event::offline, "I4"},
+       })) {
+    broken_rule broken(rule);
+    auto seed = std::uint64_t(first) * event_count + std::uint64_t(second);
+    bool is_noticed = false;
+    for (int i = 0; i < 100 && !is_noticed; ++i, seed += event_count * event_count)
+      is_noticed = pair_simulation(seed, 3).play().starts_with(invariant);
+    CHECK_MESSAGE(is_noticed, event_pair(seed).text());
+  }
 }
 
 TEST_SUITE_END();

@@ -4,6 +4,7 @@
 #include <list>
 
 #include "actors/cluster/client_loads.hpp"
+#include "actors/cluster/warm_up.hpp"
 #include "actors/connections/draining.hpp"
 #include "dns/zone.hpp"
 #include "http/server/relay.hpp"
@@ -337,18 +338,35 @@ TEST_CASE("the warm-up withholds no registration, no list with instances, and no
   CHECK(why_in_doubt(cluster.first()) == obstacle::warming_up);
 }
 
-TEST_CASE("a node without remembered services doesn't end the warm-up of the others") {
+TEST_CASE("a node that has lost its remembered services waits for all, until its warm-up is over") {
   asked_cluster cluster;
   cluster.register_instance(1, "shop", "10.9.9.9");
   cluster.run(2s);
   cluster.crash_all();
-  cluster.nodes[0].services = {};
+  cluster.nodes[0].services_file.reset();
   cluster.start_all();
+  cluster.register_instance(1, "other", "10.9.9.9");
+  cluster.run(10s);
+  CHECK(cluster.shop_status(0) == 503);
+  CHECK(cluster.shop_status(1) == 503);
+  CHECK_FALSE(cluster.nodes[0].services_file);
   cluster.run(10s);
   CHECK(cluster.shop_status(0) == 200);
-  CHECK(cluster.shop_status(1) == 503);
-  cluster.run(10s);
   CHECK(cluster.shop_status(1) == 200);
+  CHECK(cluster.nodes[0].services_file);
+}
+
+TEST_CASE(
+  "after their first start, all nodes say that a service has no instances, also after a restart") {
+  asked_cluster cluster;
+  for (int run = 0; run < 2; ++run) {
+    for (std::size_t i = 0; i < 3; ++i) {
+      CHECK(is_warming_up(*cluster.nodes[i].context));
+      CHECK(cluster.shop_status(i) == 200);
+    }
+    cluster.crash_all();
+    cluster.start_all();
+  }
 }
 
 TEST_CASE("a node remembers a service that has lost its instances in a partition") {
@@ -377,15 +395,15 @@ TEST_CASE("a node that needs its users takes no gRPC clients until it has them")
   cluster.start(0);
   cluster.run(30s);
   REQUIRE(why_not_serving(cluster.first()) == obstacle::none);
-  CHECK((why_no_connections(cluster.first()) != obstacle::none) == needs_logins);
+  CHECK((why_no_connections(cluster.first(), "10.9.9.9") != obstacle::none) == needs_logins);
   cluster.net->heal();
   cluster.run(30s);
-  CHECK(why_no_connections(cluster.first()) == obstacle::none);
+  CHECK(why_no_connections(cluster.first(), "10.9.9.9") == obstacle::none);
   cluster.fill_disk(0);
   cluster.publish(1, "2");
   cluster.run(1s);
   REQUIRE(why_no_configs(cluster.first()) == obstacle::store_behind);
-  CHECK(why_no_connections(cluster.first()) == obstacle::none);
+  CHECK(why_no_connections(cluster.first(), "10.9.9.9") == obstacle::none);
 }
 
 TEST_CASE("each subscription of Java's SDK waits its full time for the first provider") {

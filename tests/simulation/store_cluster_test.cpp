@@ -140,8 +140,6 @@ public:
     return std::chrono::milliseconds(now_ms() - began);
   }
 
-  void lose_disk(std::size_t i) { nodes[i].disk = std::make_shared<memory_disk>(); }
-
   std::string describe() {
     std::string text;
     for (std::size_t i = 0; i < nodes.size(); ++i)

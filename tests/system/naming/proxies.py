@@ -16,8 +16,6 @@ GRACE_S = 8
 PROMPTLY_S = 2
 # The Java SDK has registered again after this.
 RETURN_S = 3.5
-# For this long after a change of a client, its node holds back the next one from the other nodes.
-SYNC_WINDOW_S = 1
 
 
 class Front(Node):
@@ -88,7 +86,6 @@ def test_a_list_stays_usable_if_a_proxy_closes_one_provider_at_each_node(site):
         provide(site, front, ip)
     await_listed(nodes, IPS, MARGIN_S)
     consumer = consumer_of(site, nodes[0], IPS)
-    time.sleep(SYNC_WINDOW_S)
     for front in fronts:
         front.proxy.cut()
     check_stay(nodes, bool, consumer)
