@@ -358,15 +358,21 @@ TEST_CASE("a node that has lost its remembered services waits for all, until its
 
 TEST_CASE(
   "after their first start, all nodes say that a service has no instances, also after a restart") {
-  asked_cluster cluster;
-  for (int run = 0; run < 2; ++run) {
-    for (std::size_t i = 0; i < 3; ++i) {
-      CHECK(is_warming_up(*cluster.nodes[i].context));
-      CHECK(cluster.shop_status(i) == 200);
+  auto check = [](std::uint64_t seed) {
+    simulated_cluster cluster(seed);
+    for (int run = 0; run < 2; ++run) {
+      cluster.start_all();
+      for (std::size_t i = 0; i < 3; ++i) {
+        auto& node = *cluster.nodes[i].context;
+        CHECK(is_warming_up(node));
+        CHECK(why_withheld(node, {false, java_1}, cluster.key("shop")->view(), nullptr)
+              == obstacle::none);
+      }
+      for (std::size_t i = 0; i < 3; ++i)
+        cluster.crash(i);
     }
-    cluster.crash_all();
-    cluster.start_all();
-  }
+  };
+  under_seeds(check, 100);
 }
 
 TEST_CASE("a node remembers a service that has lost its instances in a partition") {

@@ -261,6 +261,7 @@ TEST_CASE("a batch beyond the limit is refused completely, and 100,000 instances
     check_success(client.call("BatchInstanceRequest", batch_of(2, "huge")),
                   "BatchInstanceResponse");
     CHECK(hosts_of(client, "huge") == 2);
+    client.call("InstanceRequest", instance_body("huge", own_ip, "deregisterInstance"));
   }
 }
 
@@ -682,7 +683,7 @@ static void check_pushes_to_a_deaf_client(options opts, std::chrono::millisecond
     }
     return false;
   };
-  for (int i = 0; i < 5; ++i) {
+  for (int i = 5; i > 0; --i) { // ends with `own_ip`
     auto ip = "127.0.0." + std::to_string(i);
     check_success(writer.call("InstanceRequest", instance_body("s", ip)), "InstanceResponse");
     CHECK(hears_of(node.bystander, ip));
