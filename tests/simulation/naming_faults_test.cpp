@@ -186,6 +186,7 @@ private:
     note_request(x, at);
     if (!x.uses_grpc)
       return register_instance(at, x.service, x.ip, {{"changes", std::to_string(x.changes)}});
+    peer_ip = x.ip;
     x.connection = connect(at);
     if (x.link)
       x.connection->link->pushed = x.link->pushed;
@@ -197,6 +198,10 @@ private:
   void tend(application& x) {
     if (x.registration && x.registration->done())
       take_answer(x);
+    if (x.connection && x.connection->connection->ended) { // its node has asked it to move
+      x.connection.reset();
+      x.is_registered = false;
+    }
     if (x.registration || x.connection || now_ms() < x.next_request_ms)
       return;
     auto at = node_for(x.is_with_victim);

@@ -180,7 +180,7 @@ private:
   }
 
   void tend(connected_client& x) {
-    if (x.at && !up(x.at->at)) {
+    if (x.at && (!up(x.at->at) || x.at->connection->ended)) {
       x.went_back |= x.at->link->went_back;
       x.at.reset();
       x.reconnect_ms = now_ms() + 100 + static_cast<std::int64_t>(pick(3'000));
