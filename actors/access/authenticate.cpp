@@ -190,8 +190,6 @@ authenticated by_ldap(const node_context& node, const credentials& x) {
 authenticated identify(const node_context& node, const credentials& x, login_use use) {
   if (!x.token.empty())
     return by_token(node, x.token, use);
-  if (knows_better_node(node)) // callers then report that the node doesn't know its users
-    return refused(phrases::no_login);
   if (is_for_ldap(node, x.user))
     return by_ldap(node, x);
   // No user can have such a name or password, so there is nothing to check.

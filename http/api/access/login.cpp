@@ -3,6 +3,7 @@
 
 #include "actors/access/authenticate.hpp"
 #include "actors/access/first_admin.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/messages/access.hpp"
 #include "http/api/access/access_call.hpp"
 #include "http/api/api_topics.hpp"
@@ -127,6 +128,8 @@ std::optional<reply> create_first_admin(http_call& c) {
 
 reply login_reply(const node_context& node, dialect how, const std::string& identity,
                   const outcome& checked) {
+  if (knows_better_node(node))
+    return done_reply(how, {ec::unavailable, std::string(users_unknown)});
   auto& access = node.access.table;
   auto token = checked.ok() ? issue_token(node, identity) : std::string();
   auto* user = access.find(identity);

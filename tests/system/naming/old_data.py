@@ -48,6 +48,10 @@ def check_hands_over(site, node, client, better):
                ASKED_WITHIN_S)
     status, text = node.request("PUT", f"{INSTANCE}/beat", serviceName="cart", ip=OVER_HTTP, port=PORT)
     check(status == 200 and '"code":10200' in text, f"the answer to a heartbeat: {status} {text}")
+    # Some SDKs send their password with each request.
+    status, text = node.request("PUT", f"{INSTANCE}/beat", {"accessToken": ""}, serviceName="cart", ip=OVER_HTTP,
+                                port=PORT, username=LOGIN[0], password=LOGIN[1])
+    check(status == 200 and '"code":10200' in text, f"the answer to a heartbeat with a password: {status} {text}")
     check_equal(sorted(node.listed("cart")), [OVER_GRPC, OVER_HTTP], "the instances of clients that have returned")
     check_equal(len(requests_to_move(client)), 1, "requests to move")
 
