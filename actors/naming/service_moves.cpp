@@ -76,8 +76,7 @@ void service_state::end_left_behind(const publication& x) {
     return;
   for (auto* y : table->sharing_address(x)) {
     auto& client = y->lease->client;
-    if (!is_connection(client.kind) || client.is_bridge()
-        || !publication_addresses(x).cover_most(*y))
+    if (!is_connection(client.kind) || client.is_bridge())
       continue;
     if (client.kind == client_kind::remote_connection)
       self->send(context->shard(client), connection_left{y->lease});

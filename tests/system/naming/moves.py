@@ -127,3 +127,15 @@ def test_a_rebalance_leaves_the_listeners_of_the_go_sdk(site):
     throughout(lambda: check(not any(map(requests_to_move, staying)), "a listener of the Go SDK is asked to move"), 2)
     for sdk in moving:
         await_asked(sdk)
+
+
+def test_deregistration_ends_an_earlier_batch(site):
+    """As on one connection, it removes all that the client has registered in the service."""
+    a, b, c = site.running_cluster()
+    batch = [{"ip": IP, "port": x} for x in (8080, 8081)]
+    site.sdk(c).register("shop", WITNESS)
+    site.sdk(a).call("BatchInstanceRequest", {"serviceName": "shop", "type": "batchRegisterInstance", "instances": batch})
+    await_listed([b, c], [IP, WITNESS], MARGIN_S)
+    a.stop()
+    site.sdk(b).deregister("shop", IP)
+    await_listed([b, c], [WITNESS], PROMPTLY_S)
