@@ -147,8 +147,10 @@ void connection_balancer_state::hand_over_clients(steady_time now) {
   auto count = per_second(context->connections.table.size());
   if (!knows_better_node(*context))
     return (void)move_clients(count, now, needs_configs);
-  for (auto& x : move_clients(count, now, may_leave_old_data))
-    context->connections.handed_over.add(x->info.remote_ip, now);
+  for (auto& x : move_clients(count, now, may_leave_old_data)) {
+    context->connections.handed_over.add(x->info.remote_ip, now); // admits its next connection
+    context->connections.handed_over.add(x->info.client_ip, now); // tells clients of a proxy apart
+  }
 }
 
 std::vector<connection_ptr>

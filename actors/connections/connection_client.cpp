@@ -465,7 +465,7 @@ connection_table::admission open_connection(caf::actor_system& system,
     return connection_table::admission::no_memory;
   connection->caller.is_earlier = !context->access.callers.is_recording();
   connection->has_returned =
-    context->connections.handed_over.contains(connection->info.remote_ip, now);
+    context->connections.handed_over.contains(connection->info.client_ip, now);
   auto admission =
     context->connections.table.add(connection, opts.connections_max, opts.connections_per_ip_max);
   auto& refused = context->connections.refused;
