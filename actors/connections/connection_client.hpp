@@ -132,6 +132,8 @@ private:
   struct doubted_close {
     recent_closes::entry closed;
     std::vector<publication_ptr> withdrawn = {};
+    /// These stay, or those that have returned at two nodes would each make way for the other.
+    service_set returned = {};
   };
   /// Null unless it is unknown whether the client or only its proxy has closed the connection.
   std::unique_ptr<doubted_close> doubt;

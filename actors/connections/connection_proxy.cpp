@@ -13,6 +13,9 @@ namespace {
 /// SDKs have registered again within this time after the restart of a proxy.
 constexpr milliseconds proxy_grace{8'000};
 
+/// The pauses between two looks for evidence double up to this one.
+constexpr milliseconds look_interval{250};
+
 /// Whether callers have nothing to call without `x`, in any cluster or site.
 bool is_last_usable(const service_view& service, const publication& x) {
   auto serves = [&](const publication& y) {
@@ -49,7 +52,7 @@ bool connection_client_state::outlast_proxy(change_reason why) {
   context->connections.closes.add(closed);
   doubt = std::make_unique<doubted_close>(std::move(closed));
   // Other nodes may report their closes only at the end of a window.
-  auto evidence_until = now + context->options.cluster.sync_window + recent_closes::together;
+  auto evidence_until = now + context->options.cluster.sync_window + look_interval;
   outlast_client(now + proxy_grace, std::min(evidence_until, now + proxy_grace));
   remove_moved(now);
   return true;
@@ -62,28 +65,30 @@ void connection_client_state::weigh_close(steady_time now) {
     auto view = context->naming.directory.find(x.lease->service->view());
     return view && !(is_gone && view->was_deregistered) && is_last_usable(*view, x);
   };
-  // The others have left at the same time, for example at other nodes.
-  auto is_missed = [&](const publication_ptr& x) { return is_last(*x, true); };
-  if (context->connections.closes.has_other(doubt->closed)
-      || std::ranges::any_of(doubt->withdrawn, is_missed)) {
-    auto ended = std::move(doubt);
-    for (auto& x : ended->withdrawn) {
-      connection->rows.publications[x->lease->service] = x;
-      send_publish(x, {change_reason::connection_closed}, nullptr);
-      records->changed(x);
-      keep_moved(*x, now);
+  bool is_joint = context->connections.closes.has_other(doubt->closed);
+  for (auto& x : std::exchange(doubt->withdrawn, {})) {
+    // If it is the last one now, the others have left at the same time, for example at other nodes.
+    if (!is_joint && !is_last(*x, true)) {
+      doubt->withdrawn.push_back(x);
+      continue;
     }
-    return;
+    doubt->returned.insert(x->lease->service);
+    connection->rows.publications[x->lease->service] = x;
+    send_publish(x, {change_reason::connection_closed}, nullptr);
+    records->changed(x);
+    keep_moved(*x, now);
   }
+  if (is_joint)
+    return doubt.reset();
   for (auto& [service, x] : connection->rows.publications)
-    if (!is_last(*x, false)) {
+    if (!doubt->returned.contains(service) && !is_last(*x, false)) {
       kept_until[service] = now;
       doubt->withdrawn.push_back(x);
     }
   if (now >= *moved_until)
     doubt->withdrawn.clear();
   auto waited = now - doubt->closed.at;
-  timer.set(self, now + std::clamp(waited, milliseconds(1), recent_closes::together), now);
+  timer.set(self, now + std::clamp(waited, milliseconds(1), look_interval), now);
 }
 
 } // namespace nacre

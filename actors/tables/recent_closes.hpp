@@ -14,7 +14,7 @@ namespace nacre {
 class recent_closes {
 public:
   /// A proxy that stops closes its connections at most this far apart.
-  static constexpr milliseconds together{250};
+  static constexpr milliseconds together{100};
 
   struct entry {
     std::string peer_ip;

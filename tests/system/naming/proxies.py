@@ -130,3 +130,15 @@ def test_the_last_provider_leaves_promptly_if_it_deregisters_or_has_no_proxy(sit
         sdk.register("cart", SECOND)
     for service in ("shop", "cart"):
         await_listed([node], [], PROMPTLY_S, service)
+
+
+def test_a_provider_returns_only_to_the_service_that_needs_it(site):
+    node = lone_node(site)
+    killed, other = provide(site, node, FIRST), provide(site, node, SECOND)
+    for sdk, ip in ((killed, FIRST), (other, SECOND)):
+        sdk.register("cart", ip)
+    killed.close()
+    await_listed([node], [SECOND], PROMPTLY_S)
+    other.register("shop", SECOND, enabled=False)
+    time.sleep(PROMPTLY_S)
+    check_equal(sorted(node.listed("cart")), [SECOND], "the other service")
