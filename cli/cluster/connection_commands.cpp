@@ -184,14 +184,16 @@ void add_connection_commands(command_table& table) {
      .options = {{"--nodes", "", "How many clients each node has, instead."},
                  {"--apps", "", "How many clients each application has on all nodes, instead."}},
      .run = list_connections});
-  table.push_back({.subject = subject,
-                   .name = "connections move",
-                   .help = "Asks a client to move to another node.",
-                   .arguments = {{"ID", "The first column of nacre connections."}},
-                   .options = {{"--to", "NODE",
-                                "Its address. Default: the one with the fewest "
-                                "clients."}},
-                   .run = move_connection});
+  table.push_back(
+    {.subject = subject,
+     .name = "connections move",
+     .help = "Asks a client to move to another node.",
+     .arguments = {{"ID", "The first column of nacre connections."}},
+     .options =
+       {{"--to", "NODE",
+         "Its address, which only Java and C++ clients follow. Default: the one with the fewest "
+         "clients."}},
+     .run = move_connection});
   table.push_back({.subject = subject,
                    .name = "connections rebalance",
                    .help = "Rebalances the clients across all nodes that are ready.",

@@ -4,7 +4,7 @@ parameters:
   limit: {type: integer, default: 100, description: "How many to list: at most 10,000, or 100 with `ip`."}
   id: {type: string, example: "1798842868104_10.0.0.1_50312", description: The ID of the connection.}
   connectionId: {type: string, example: "1798842868104_10.0.0.1_50312", description: The ID of the connection.}
-  to: {type: string, description: "The `host:port` of a ready node. Without it, the one with the fewest clients."}
+  to: {type: string, description: "The `host:port` of a ready node, which only Java and C++ clients follow. Without it, the one with the fewest clients."}
   redirectAddress: {type: string, description: "The `ip:port` to reconnect to. Without it, clients choose."}
   count: {type: integer, example: 1000, description: How many clients stay.}
   loaderFactor: {type: number, default: 0.1, description: "How far a node may exceed the average, from 0 to 1."}
