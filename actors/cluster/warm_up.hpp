@@ -28,6 +28,11 @@ bool awaits_any(const node_context& node, std::string_view namespace_id, std::st
 /// Whether the node doesn't know yet which services exist, as after a start with a new disk.
 bool awaits_all(const node_context& node);
 
+/// Whether clients from before this start may still return.
+inline bool may_have_had_clients(const node_context& node) {
+  return node.warm_up.is_restart || awaits_all(node);
+}
+
 /// Whether its data folder shows that there may be services from before this start.
 bool awaits_earlier_run(const node_context& node);
 

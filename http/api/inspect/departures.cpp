@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/cluster/cluster_context.hpp"
+#include "actors/cluster/warm_up.hpp"
 
 namespace nacre {
 
@@ -22,7 +23,7 @@ void write_departures(json_writer& out, const node_context& node, std::string_vi
   };
   out.field("moveMs", to_ms(term)).key("departures").begin_array();
   // Clients that know no other node can only return once this one serves.
-  if (auto began = node.warm_up.began.load(); node.warm_up.is_restart)
+  if (auto began = node.warm_up.began.load(); may_have_had_clients(node))
     write_if_recent(own_address, "restarted", began == never ? now : began);
   write_if_recent(own_address, "moved", node.connections.subscriber_moved_at);
   auto view = node.cluster ? node.cluster->now() : nullptr;

@@ -253,7 +253,7 @@ void run(const override_task& x) {
   if (plans.empty() && !site.empty())
     return complete(x.answer, {ec::illegal_value, x.wish.address + " is registered at the site "
                                                     + site + ". Change it there"});
-  if (plans.empty() && !x.wish.removes && x.node->warm_up.is_restart && is_warming_up(*x.node))
+  if (plans.empty() && !x.wish.removes && may_have_had_clients(*x.node) && is_warming_up(*x.node))
     return complete(x.answer, {ec::unavailable, x.wish.address + " has not registered again yet: "
                                                   + describe(obstacle::warming_up, *x.node)});
   if (plans.empty() && !x.wish.removes)
