@@ -316,8 +316,7 @@ void connection_client_state::on(const client_disconnected& msg) {
                        instances, when, subscriptions);
   };
   if (!context->stopping && outlast_proxy(msg.why))
-    return log_close(rows.publications.empty() ? ""
-                                               : " later, because only a proxy may have stopped");
+    return log_close(", unless only a proxy has stopped");
   context->access.callers.adopt(connection->caller, connection->info.id, context->clock.steady());
   // Remove the connection from the table first. Otherwise, a service that restarts now would take
   // over its data.

@@ -13,6 +13,8 @@ namespace {
 /// SDKs have registered again within this time after the restart of a proxy.
 constexpr milliseconds proxy_grace{8'000};
 
+/// A proxy that stops has usually closed a second connection after this time.
+constexpr milliseconds first_look{5};
 /// The pauses between two looks for evidence double up to this one.
 constexpr milliseconds look_interval{250};
 
@@ -54,12 +56,12 @@ bool connection_client_state::outlast_proxy(change_reason why) {
   // Other nodes may report their closes only at the end of a window.
   auto evidence_until = now + context->options.cluster.sync_window + look_interval;
   outlast_client(now + proxy_grace, std::min(evidence_until, now + proxy_grace));
-  remove_moved(now);
+  timer.set(self, now + first_look, now);
   return true;
 }
 
-/// An instance that others can replace leaves immediately, because its provider may be dead. The
-/// evidence may come a moment later, and then it returns.
+/// An instance that others can replace leaves at the first look, because its provider may be dead.
+/// The evidence may come a moment later, and then it returns.
 void connection_client_state::weigh_close(steady_time now) {
   auto is_last = [this](const publication& x, bool is_gone) {
     auto view = context->naming.directory.find(x.lease->service->view());
@@ -88,7 +90,7 @@ void connection_client_state::weigh_close(steady_time now) {
   if (now >= *moved_until)
     doubt->withdrawn.clear();
   auto waited = now - doubt->closed.at;
-  timer.set(self, now + std::clamp(waited, milliseconds(1), look_interval), now);
+  timer.set(self, now + std::clamp(waited, first_look, look_interval), now);
 }
 
 } // namespace nacre

@@ -387,7 +387,7 @@ private:
       if (x.grpc && x.grpc->lose_proxy(back_ms)) {
         x.cut_ms = now_ms();
         // Nodes that each remove one instance need a message to notice that it was the last.
-        x.absent_until_ms = now_ms() + 3 * to_ms(step_length);
+        x.absent_until_ms = now_ms() + 4 * to_ms(step_length);
       }
     scripts_.push_back({pause(0, 4'000)});
   }

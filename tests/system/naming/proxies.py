@@ -49,7 +49,7 @@ def consumer_of(site, node, ips):
 
 
 def check_stay(nodes, is_right, consumer=None):
-    """From a close until SDKs have returned. The first instance may be missing until the next connection closes."""
+    """From a close until SDKs have returned. On a busy machine, the first instance may be missing for a moment."""
     closed = time.monotonic()
     while time.monotonic() < closed + RETURN_S:
         time.sleep(0.5)
