@@ -7,6 +7,7 @@ import functools
 import hashlib
 import http.server
 import json
+import lzma
 import os
 import ssl
 import subprocess
@@ -24,9 +25,9 @@ OPENER = urllib.request.build_opener(urllib.request.HTTPSHandler(context=ssl.cre
 ONE_AT_A_TIME = threading.Lock()  # npm's parallel requests would overload a name server
 
 
-def debian_of_this_machine():
+def debian_of_this_machine(label="Debian"):
     targets = execute("apt-get", "indextargets", "--format", "$(ORIGIN) $(LABEL) $(REPO_URI)").splitlines()
-    return next(x.split()[2] for x in targets if x.startswith("Debian Debian ")).rstrip("/")
+    return next(x.split()[2] for x in targets if x.startswith(f"Debian {label} ")).rstrip("/")
 
 
 def conda_forge():
@@ -41,8 +42,13 @@ def download(url):
         return answer.read()
 
 
+def package_index(mirror, suite):
+    return lzma.decompress(download(f"{mirror}/dists/{suite}/main/binary-amd64/Packages.xz")).decode()
+
+
 class SecurityUpdates:
-    """Replaces Debian's, so that a test can publish one. It has a key of its own."""
+    """Replaces Debian's, so that a test can publish one. It has a key of its own. Of the real updates, it
+    keeps those with clang, which Debian 12 has nowhere else."""
 
     def __init__(self, run, debian):
         self.folder, self.work, self.debian = run.new_folder("security"), run.new_folder("signing"), debian
@@ -50,9 +56,15 @@ class SecurityUpdates:
         self.key = self.work / "key"
         execute(*self.gpg, "--passphrase", "", "--quick-generate-key", "test", "ed25519")
         execute(*self.gpg, "--output", self.key, "--export")
-        index = subprocess.run(["xz", "-d"], input=download(f"{debian}/dists/{SUITE}/main/binary-amd64/Packages.xz"),
-                               capture_output=True, check=True)
-        self.released = index.stdout.decode()
+        self.released = package_index(debian, SUITE)
+        self.real = debian_of_this_machine("Debian-Security")
+        entries = package_index(self.real, f"{SUITE}-security").split("\n\n")
+        self.clang = "".join(f"{x}\n\n" for x in entries if "\nSource: llvm-toolchain-" in x).encode()
+
+    def read(self, path):
+        if path.startswith("pool/"):
+            return download(f"{self.real}/{path}")
+        return (self.folder / urllib.parse.unquote(path)).read_bytes()
 
     def publish(self, *names):
         """Debian's packages with a higher version."""
@@ -68,7 +80,7 @@ class SecurityUpdates:
         lists = self.folder / f"dists/{SUITE}-security"
         release = (f"Codename: {SUITE}-security\nDate: {email.utils.formatdate(usegmt=True)}\n"
                    "Architectures: amd64\nComponents: main\nSHA256:\n")
-        for path, content in (("main/binary-amd64/Packages", packages), ("main/source/Sources", b"")):
+        for path, content in (("main/binary-amd64/Packages", self.clang + packages), ("main/source/Sources", b"")):
             (lists / path).parent.mkdir(parents=True, exist_ok=True)
             (lists / path).write_bytes(content)
             release += f" {hashlib.sha256(content).hexdigest()} {len(content)} {path}\n"
@@ -134,7 +146,7 @@ class Mirror(http.server.ThreadingHTTPServer):
             case ["debian", rest]:
                 return download(f"{self.sources.debian}/{rest}")
             case ["debian-security", rest]:
-                return (self.sources.security.folder / urllib.parse.unquote(rest)).read_bytes()
+                return self.sources.security.read(rest)
             case ["conda-forge", rest]:
                 return download(f"{self.sources.conda}/{rest}")
             case ["npm", rest]:
