@@ -293,7 +293,7 @@ void service_state::on(const client_deregister_service& msg) {
   if (on_request) {
     notify_moved(*gone, true);
     end_superseded(*gone);
-    end_left_behind(*gone); // other nodes may never have seen the new registration
+    end_left_behind(*gone, true); // other nodes may never have seen the new registration
   }
   note_use();
 }

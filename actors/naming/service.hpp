@@ -81,7 +81,9 @@ private:
   void end_superseded(const publication& x);
   /// A client of this node has deregistered `x`. Ends what it has registered over earlier
   /// connections.
-  void end_left_behind(const publication& x);
+  /// @param is_whole `x` is all that the client has published, so a larger batch is another
+  /// client's
+  void end_left_behind(const publication& x, bool is_whole);
   void publish_view();
   /// Publishes the change if it is visible, notifies subscribers, and completes `answer`.
   void finish_change(bool visible, const ticket_ptr& answer);

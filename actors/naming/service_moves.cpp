@@ -66,17 +66,18 @@ void service_state::end_superseded(const publication& x) {
 }
 
 void service_state::on(const client_left& msg) {
-  end_left_behind(*msg.what);
+  end_left_behind(*msg.what, false);
   complete(msg.answer);
 }
 
-void service_state::end_left_behind(const publication& x) {
+void service_state::end_left_behind(const publication& x, bool is_whole) {
   if (x.lease->client.kind != client_kind::connection || x.lease->client.is_bridge()
       || !holds(distro_rule::end_left_behind))
     return;
   for (auto* y : table->sharing_address(x)) {
     auto& client = y->lease->client;
-    if (!is_connection(client.kind) || client.is_bridge())
+    if (!is_connection(client.kind) || client.is_bridge()
+        || (is_whole && !publication_addresses(x).cover_most(*y)))
       continue;
     if (client.kind == client_kind::remote_connection)
       self->send(context->shard(client), connection_left{y->lease});
