@@ -130,7 +130,7 @@ private:
   connection_rows::by_service<steady_time> kept_until;
   steady_time kept_at_most = never;
   struct doubted_close {
-    recent_closes::entry closed;
+    std::shared_ptr<const recent_closes::entry> closed;
     std::vector<publication_ptr> withdrawn = {};
     /// These stay, or those that have returned at two nodes would each make way for the other.
     service_set returned = {};

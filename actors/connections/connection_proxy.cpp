@@ -48,11 +48,11 @@ bool connection_client_state::outlast_proxy(change_reason why) {
       || !holds(distro_rule::outlast_proxies))
     return false;
   auto now = context->clock.steady();
-  recent_closes::entry closed{connection->info.remote_ip, address_behind_proxy(), now};
-  if (closed.instance_ip.empty())
+  auto address = address_behind_proxy();
+  if (address.empty())
     return false;
-  context->connections.closes.add(closed);
-  doubt = std::make_unique<doubted_close>(std::move(closed));
+  doubt = std::make_unique<doubted_close>(
+    context->connections.closes.add(connection->info.remote_ip, std::move(address), now));
   // Other nodes may report their closes only at the end of a window.
   auto evidence_until = now + context->options.cluster.sync_window + look_interval;
   outlast_client(now + proxy_grace, std::min(evidence_until, now + proxy_grace));
@@ -67,7 +67,7 @@ void connection_client_state::weigh_close(steady_time now) {
     auto view = context->naming.directory.find(x.lease->service->view());
     return view && !(is_gone && view->was_deregistered) && is_last_usable(*view, x);
   };
-  bool is_joint = context->connections.closes.has_other(doubt->closed);
+  bool is_joint = doubt->closed->is_joint;
   for (auto& x : std::exchange(doubt->withdrawn, {})) {
     // If it is the last one now, the others have left at the same time, for example at other nodes.
     if (!is_joint && !is_last(*x, true)) {
@@ -89,7 +89,7 @@ void connection_client_state::weigh_close(steady_time now) {
     }
   if (now >= *moved_until)
     doubt->withdrawn.clear();
-  auto waited = now - doubt->closed.at;
+  auto waited = now - doubt->closed->at;
   timer.set(self, now + std::clamp(waited, first_look, look_interval), now);
 }
 

@@ -832,6 +832,26 @@ TEST_CASE("instances of a client that was asked to move stay until it registers 
   CHECK(x.shown("s") == "");
 }
 
+TEST_CASE("all instances of a proxy stay for 8 s, however many other closes follow") {
+  connection_fixture x;
+  std::vector<connection_fixture::client> clients;
+  for (int i = 0; i < 200; ++i) {
+    x.peer_ip = i < 100 ? "10.9.9.1" : "10.9.9.2";
+    x.publish(clients.emplace_back(x.connect(std::to_string(i))), "s",
+              {"10.0.0." + std::to_string(i)});
+  }
+  x.settle();
+  for (auto& client : clients) {
+    x.lose(client);
+    x.settle();
+  }
+  x.advance(7s);
+  CHECK(x.find("s")->instances == 200);
+  x.advance(2s);
+  CHECK(x.find("s")->instances == 0);
+  CHECK_FALSE(x.context->connections.table.has_moved());
+}
+
 TEST_CASE("a client that moves may register again before its old connection closes") {
   connection_fixture x;
   x.peer_ip = "10.0.0.1";
