@@ -21,7 +21,8 @@ check_cxx_source_compiles("
   static_assert(_GLIBCXX_RELEASE >= 16);
   int main() {}" HAS_LIBSTDCXX_16)
 if(NOT HAS_LIBSTDCXX_16)
-  message(FATAL_ERROR "nacre needs the standard library of GCC 16 or newer. Put that g++ first on the PATH")
+  message(FATAL_ERROR "nacre needs the standard library of GCC 16 or newer. Put that g++ first on the PATH, "
+                      "and let CXX name no older one")
 endif()
 
 # The system's shared library may be older. Sanitizers need a shared one, to intercept its functions.
