@@ -20,6 +20,8 @@ LOST_TERM_S = 14.0
 # And more than that, for those who have to go.
 BEATS_GONE_S = 34.0
 ENDED_GONE_S = 2.0
+# All connections come from one address, as from a proxy, so instances may outlast them.
+PROXY_GRACE_S = 8.0
 HEALED_GONE_S = 5.0
 DEAD_NODE_GONE_S = 18.0
 # How long a beat may take to the other nodes, and how long two may not notice that they are cut.
@@ -191,9 +193,10 @@ class Watch:
         if isinstance(x, Beating):
             return max(x.last_sign(), calm) + BEATS_GONE_S
         last = x.held[-1][2]
-        if not last.ran(x.ended, x.ended + 0.5):
-            return max(x.ended, calm) + DEAD_NODE_GONE_S
-        return max(x.ended + ENDED_GONE_S, calm + HEALED_GONE_S)
+        kept_until = x.ended + PROXY_GRACE_S
+        if not last.ran(x.ended, kept_until + 0.5):
+            return max(kept_until, calm) + DEAD_NODE_GONE_S
+        return max(kept_until + ENDED_GONE_S, calm + HEALED_GONE_S)
 
     # --- agreement ---
 
