@@ -33,7 +33,7 @@ def spread_ms(nodes: Cluster, service: str) -> float:
 def grpc_figures(nodes: Cluster, services: int) -> dict[str, float]:
     """Each connection registers in all services, changes a quarter of its instances, and closes."""
     server = nodes.servers()[0]
-    clients = [grpc_load.Client(server.port + 1000) for _ in range(CONNECTIONS)]
+    clients = [grpc_load.Client(server.port + 1000, Fleet.ip(n)) for n in range(CONNECTIONS)]
     names = [f"grpc-{x:06}" for x in range(services)]
     changed = names[: services // 4]
 

@@ -49,10 +49,10 @@ LAST_DATA = bytes((DATA, END_STREAM))
 
 
 class Client:
-    def __init__(self, port: int) -> None:
+    def __init__(self, port: int, source: str = "") -> None:
         self.succeeded = 0  # calls with code 200 in their response
         self.rest = b""  # an incomplete frame
-        self.socket = socket.create_connection(("127.0.0.1", port), TIMEOUT_S)
+        self.socket = socket.create_connection(("127.0.0.1", port), TIMEOUT_S, (source, 0) if source else None)
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self.socket.sendall(OPENING + frame(HEADERS, END_HEADERS, 1, FIRST_HEADERS)
                             + frame(DATA, END_STREAM, 1, payload("ServerCheckRequest", {})))
