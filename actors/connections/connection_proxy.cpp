@@ -15,6 +15,8 @@ constexpr milliseconds proxy_grace{8'000};
 
 /// A proxy that stops has usually closed a second connection after this time.
 constexpr milliseconds first_look{5};
+/// Other nodes have reported their closes within this time.
+constexpr milliseconds evidence_term{500};
 /// The pauses between two looks for evidence double up to this one.
 constexpr milliseconds look_interval{250};
 
@@ -53,9 +55,7 @@ bool connection_client_state::outlast_proxy(change_reason why) {
     return false;
   doubt = std::make_unique<doubted_close>(
     context->connections.closes.add(connection->info.remote_ip, std::move(address), now));
-  // Other nodes may report their closes only at the end of a window.
-  auto evidence_until = now + context->options.cluster.sync_window + look_interval;
-  outlast_client(now + proxy_grace, std::min(evidence_until, now + proxy_grace));
+  outlast_client(now + proxy_grace, now + evidence_term);
   timer.set(self, now + first_look, now);
   return true;
 }

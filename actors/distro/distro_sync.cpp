@@ -34,6 +34,15 @@ bool must_wait(const replica& x, steady_time now) {
   return x.state == record_state::lapsed && x.owner && now < x.gone_since + lapse_delay;
 }
 
+/// No further change can be merged with this one, and the peer may need it as evidence that a proxy
+/// has stopped.
+bool is_closed(const cluster_context& cluster, const changed_record& x) {
+  if (x.id.state != record_state::removed || x.lease->client.kind != client_kind::connection)
+    return false;
+  auto record = cluster.replicas.find(*x.lease);
+  return record && record->gone_why == change_reason::connection_closed;
+}
+
 bool has_usable_instance(const replica& x) {
   return x.what && std::ranges::any_of(x.what->instances, [](auto& one) { return is_usable(one); });
 }
@@ -56,7 +65,8 @@ void distro_sync_state::on(const client_changed& msg) {
   auto at = context->clock.precise_wall();
   // If the queue is full, changes are dropped. `distro_verify` will find them.
   for (auto& x : *msg.records)
-    if (tasks->submit(x.lease, {}, now))
+    if (is_closed(*context->cluster, x) ? tasks->submit_later(x.lease, {}, now, 0ms)
+                                        : tasks->submit(x.lease, {}, now))
       trace<client_changed, step_action::queued>(at, *x.lease, x.id);
   if (under_way)
     count(now); // the changes are sent after the current batch
