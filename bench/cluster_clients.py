@@ -24,7 +24,7 @@ async def call(client: Connection, kind: str, body: dict[str, Any]) -> None:
 
 
 async def join(node: Node, fleet: Fleet, number: int, subscribed: Sequence[str] = ()) -> Connection:
-    client: Connection = await connect_sdk(node.port + 1000, on_request=lambda *_: None)
+    client: Connection = await connect_sdk(node.port + 1000, source=fleet.ip(number), on_request=lambda *_: None)
     while (await client.call("HealthCheckRequest", {}))[0] != "HealthCheckResponse":
         await asyncio.sleep(0.01)  # the server is still processing the setup
     await call(client, "InstanceRequest", registration(fleet.service(number), fleet.ip(number)))
