@@ -21,6 +21,7 @@
 #include "http/status/site_problems.hpp"
 #include "http/status/store_problems.hpp"
 #include "protocol/access/password.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
