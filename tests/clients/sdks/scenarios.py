@@ -14,6 +14,8 @@ from tests.harness.proxy import Proxy
 PUSH_WITHIN_S = 1.0
 # From the end of a client's connection to the last one who hears of it.
 GONE_WITHIN_S = 2.0
+# The addresses are made up, so the last instance of a service stays this long, as behind a proxy.
+PROXY_GRACE_S = 8.0
 POLL_EVERY_S = 0.5
 BEAT_EVERY_S = 5.0
 # Nacos looks every 5 s whether beats are overdue; 1 s for slow machines.
@@ -568,7 +570,7 @@ def publishes_and_queries(case):
     def are_gone():
         return not any(node.hosts(x, BLUE) for x in (SHOP, STOCK, USERS))
 
-    eventually(are_gone, GONE_WITHIN_S, "gone with the connection")
+    eventually(are_gone, PROXY_GRACE_S + GONE_WITHIN_S, "gone with the connection")
 
 
 def hears_by_stream(case):
