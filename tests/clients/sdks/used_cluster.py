@@ -28,8 +28,8 @@ class Member(Node):
         return {x["ip"] for x in hosts}
 
     def drain(self):
-        status, text = self.request("POST", "/nacre/admin/drain")
-        check(status == 200, f"{self.address} refuses to be drained: {text}")
+        # Right after their start, the other nodes have not reported yet that they take clients.
+        wait_for(lambda: self.request("POST", "/nacre/admin/drain")[0] == 200, f"{self.address} accepts the drain")
         start = time.monotonic()
         eventually(
             lambda: self.get("/nacre/admin/drain")["canStop"], DRAINED_WITHIN_S,
