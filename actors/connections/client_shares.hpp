@@ -29,8 +29,8 @@ private:
 };
 
 /// The request that moves a client to the member `address`. SDKs only compare the host with their
-/// own list of servers. So if several members have the same host, the client has to choose. So
-/// does a client that may never give up a node that it can't reach, as with the Go SDK.
+/// own list of servers. So if several members have the same host, the client has to choose. The
+/// Go SDK and unknown ones also get no target, because they may retry an unreachable node for ever.
 reset_connection request_to_move(const node_context& context, const connection& client,
                                  const std::string& address);
 

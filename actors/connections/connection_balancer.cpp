@@ -148,8 +148,9 @@ void connection_balancer_state::hand_over_clients(steady_time now) {
   if (!knows_better_node(*context))
     return (void)move_clients(count, now, needs_configs);
   for (auto& x : move_clients(count, now, may_leave_old_data)) {
-    context->connections.handed_over.add(x->info.remote_ip, now); // admits its next connection
-    context->connections.handed_over.add(x->info.client_ip, now); // tells clients of a proxy apart
+    // Admission uses the peer's address. Behind a proxy, only `client_ip` identifies the client.
+    context->connections.handed_over.add(x->info.remote_ip, now);
+    context->connections.handed_over.add(x->info.client_ip, now);
   }
 }
 

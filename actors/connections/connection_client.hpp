@@ -132,7 +132,7 @@ private:
   struct doubted_close {
     std::shared_ptr<const recent_closes::entry> closed;
     std::vector<publication_ptr> withdrawn = {};
-    /// These stay, or those that have returned at two nodes would each make way for the other.
+    /// Services where it was restored. It stays there, or two nodes could both withdraw again.
     service_set returned = {};
   };
   /// Null unless it is unknown whether the client or only its proxy has closed the connection.

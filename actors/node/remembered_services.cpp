@@ -56,7 +56,7 @@ void remembered_services::restore(node_context& node, std::string bytes) {
 
 bool remembered_services::update(const node_context& node) {
   if (awaits_all(node))
-    return false; // the next start would take those that have returned for all
+    return false; // the next start would treat a partial list as complete
   auto& all = node.naming.directory;
   auto version = all.ephemeral_version();
   if (matching_version_ == version)

@@ -17,8 +17,8 @@ namespace nacre::test {
 
 /// How an application reaches the nodes over gRPC.
 struct sdk_setup {
-  /// Go tries a node that it was sent to for ever, and only leaves without one when its connection
-  /// closes. Java goes on to its other addresses, but only registers again every 3 s.
+  /// Go retries the target of a move for ever. Without a target, it waits until its connection
+  /// closes. Java falls back to its other addresses, but needs up to 3 s to register again.
   bool is_go = false;
   bool uses_proxy = false;
 };

@@ -21,7 +21,7 @@ PORT, GRPC_PORT = 8848, 9848
 SPRING_SERVICE, GO_SERVICE = stacks.Spring.services[0][0], stacks.Service(**applications.SERVICE)
 # Only ends a test that would hang. `drain --wait` gives its reason after three minutes.
 COMMAND_S = 200
-# How many calls each consumer makes before a scenario goes on.
+# How many calls each consumer makes before a scenario continues.
 CALLS = 50
 
 PROXY_RESTARTS = 6

@@ -13,7 +13,7 @@ using namespace nacre::test;
 namespace {
 
 const std::string health = "HealthCheckRequest";
-/// That of the connections. An instance with another address would outlast its connection.
+/// The clients' source address. An instance at another address would outlast its connection.
 const std::string own_ip = "127.0.0.1";
 
 std::string instance_body(const std::string& service, const std::string& ip,

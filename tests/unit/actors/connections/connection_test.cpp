@@ -50,7 +50,7 @@ public:
 
   using admission = connection_table::admission;
 
-  /// Of new connections. Instances with other addresses count as behind a proxy.
+  /// The source address of new connections. Instances at other addresses count as proxied.
   std::string peer_ip = "10.9.9.9";
 
   client connect(const std::string& id, admission wanted = admission::admitted) {
