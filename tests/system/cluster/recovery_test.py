@@ -5,9 +5,11 @@ import subprocess
 import sys
 
 from tests.harness.cases import add_names, cases_of, run_cases
-from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
+from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually, wait_for
+from tests.harness.commands import Command
 from tests.harness.nodes import CONFIGS, list_together, start_all
 from tests.harness.program import main
+from tests.system.inspector.site import trace_path
 from tests.system.process.warm_up import check_answers
 
 READINESS = "/nacos/v1/console/health/readiness"
@@ -103,15 +105,44 @@ def test_only_a_new_cluster_answers_that_a_service_is_empty_while_it_warms_up(ru
             check_answers(node, "cart", is_withheld=False)
 
 
-def test_the_new_members_of_a_standalone_node_await_its_services(run):
-    nodes = [run.node(f"growing-{number}") for number in (1, 2, 3)]
+def test_a_member_that_had_no_services_awaits_those_of_the_others(run):
+    *keepers, absent = nodes = run.cluster()
+    start_all(nodes)
+    wait_for((absent.data / "services").exists, "the node has saved that it has no services")
+    absent.stop()
+    keepers[0].register("shop", "10.0.0.1")
+    for node in keepers:
+        node.await_remembered("shop")
+    kill(keepers)
+    start_all(nodes, same_data=True)
+    check(not absent.remembers("shop"), "the node has learned of the service")
+    check_answers(absent, "shop", is_withheld=True)
+
+
+def grown_cluster(run, name):
+    """A standalone node with a service has become the first of three. The others have new disks."""
+    nodes = [run.node(f"{name}-{number}") for number in (1, 2, 3)]
     nodes[0].start()
     publish(nodes[0], "before")
     nodes[0].register("shop", "10.0.0.1")
     nodes[0].stop()
     start(list_together(*nodes))
-    for node in nodes:
+    return nodes
+
+
+def test_the_new_members_of_a_standalone_node_await_its_services(run):
+    for node in grown_cluster(run, "growing"):
         check_answers(node, "shop", is_withheld=True)
+
+
+def test_offline_at_a_member_with_a_new_disk_expects_clients_to_return(run):
+    node = grown_cluster(run, "offline")[-1]
+    departures = node.get(trace_path("shop"))["departures"]
+    check((node.address, "restarted") in [(x["node"], x["cause"]) for x in departures],
+          f"offline --wait would not wait for the subscribers of this node: {departures}")
+    # With status 3, the hook of the guide would let the provider stop.
+    command = Command(node, "offline", "shop", "10.0.0.1:8080").ends(1)
+    check("has not registered again yet" in command.errors(), command)
 
 
 def test(run):

@@ -196,6 +196,17 @@ def test_a_node_remembers_that_it_had_no_services(node):
     check_answers(node, "shop", is_withheld=False)
 
 
+def test_a_restore_into_a_folder_that_had_no_services_awaits_all(node):
+    stop_with_a_service(node)
+    run(node, "backup", "file", "--data-dir", node.data, server=False)
+    node.start()  # as a replacement machine does after the installation
+    wait_for((node.data / "services").exists, "the node has saved that it has no services")
+    node.stop()
+    run(node, "restore", "file", "--replace", "--data-dir", node.data, server=False)
+    node.start(same_data=True)
+    check_answers(node, "shop", is_withheld=True)
+
+
 def test_a_node_serves_while_it_cannot_save_remembered_services(node):
     stop_with_a_service(node)
     obstacle = node.data / "services.new"
