@@ -43,10 +43,10 @@ def header(name, value):
     return field(7, field(1, name.encode()) + field(2, value.encode()))
 
 
-def envelope(kind, body, login=None, more_headers=b""):
+def envelope(kind, body, login=None, more_headers=b"", client_ip="127.0.0.1"):
     text = body if isinstance(body, bytes) else json.dumps(body).encode()
     headers = more_headers + b"".join(header(*x) for x in (login or {}).items())
-    return field(2, field(3, kind.encode()) + field(8, b"127.0.0.1") + headers) + field(3, field(2, text))
+    return field(2, field(3, kind.encode()) + field(8, client_ip.encode()) + headers) + field(3, field(2, text))
 
 
 def message(data, packed=False):
@@ -155,14 +155,15 @@ class Sdk:
     """One connection. It never connects or registers again by itself."""
 
     def __init__(self, node, token="", source=None, version="Nacos-Java-Client:v3.0.3", set_up=True, kind=Connection,
-                 app=None):
+                 app=None, client_ip="127.0.0.1"):
         self.login = {"accessToken": token} if token else {}
         self.patience_s = node.patience_s
         self.connection = connect(node.port + 1000, source, kind, node.ip)
         self.call("ServerCheckRequest", {})
         on_loop(self.connection.open_stream)
         if set_up:
-            on_loop(self.connection.write, "ConnectionSetupRequest", grpc_wire.setup(version, app))
+            setup = envelope("ConnectionSetupRequest", grpc_wire.setup(version, app), client_ip=client_ip)
+            on_loop(self.connection.send, self.connection.stream, message(setup))
             self.await_setup()
 
     def await_setup(self):

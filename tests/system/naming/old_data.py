@@ -1,9 +1,11 @@
 """A node whose users and overrides stay out of date hands its clients over, and serves those that return."""
 
+import contextlib
 import shutil
 
 from tests.harness.checks import check, check_equal, throughout, wait_for
 from tests.harness.nodes import AUTH_ON, INSTANCE
+from tests.harness.sdk import PlainConnection, Sdk
 from tests.system.durability.site import await_answer, await_leader, content_of, publish_everywhere, start
 from tests.system.naming.clients import PORT
 from tests.system.naming.moves import ASKED_WITHIN_S, await_asked, requests_to_move
@@ -67,18 +69,41 @@ def check_hands_over_when_it_meets(site, node, others, problem):
     check_hands_over(site, node, client, others[0])
 
 
+def fall_behind(disk, writer):
+    disk.fill()
+    for i in range(100):
+        writer.publish(f"other-{i}", content_of("other"))
+
+
 def test_a_node_with_a_full_disk_hands_its_clients_over(site):
     a, b, c = site.cluster()
     disk = site.add_disk(a)
     start_with_logins(a, b, c)
     client = provider_at(site, a)
-    disk.fill()
-    for i in range(100):
-        b.publish(f"other-{i}", content_of("other"))
+    fall_behind(disk, b)
     check_hands_over(site, a, client, b)
     disk.make_room()
     a.await_ready()
     a.await_login(*LOGIN)
+
+
+def test_a_new_client_behind_the_same_proxy_is_handed_over_too(site):
+    """All connections come from one address, and only their setups tell the clients apart."""
+
+    def connect(ip):
+        return site.at_end.enter_context(contextlib.closing(Sdk(a, a.token, kind=PlainConnection, client_ip=ip)))
+
+    a, b, c = site.cluster()
+    disk = site.add_disk(a)
+    start_with_logins(a, b, c)
+    client = connect("10.0.0.1")
+    fall_behind(disk, b)
+    await_asked(client)
+    client.close()
+    returned, new = connect("10.0.0.1"), connect("10.0.0.2")
+    await_asked(new)
+    # The other client has connected first, so the node would have asked it by now.
+    throughout(lambda: check_equal(requests_to_move(returned), [], "requests to the client that has returned"), 1)
 
 
 def test_a_node_from_before_a_restore_hands_its_clients_over(site):
