@@ -253,7 +253,7 @@ void service_state::on(const client_register_service& msg) {
     remember_change(done.before.get(), msg.what.get(), msg.cause);
   is_change ? finish_change_of(revision, msg.answer) : finish_change(false, msg.answer);
   if (is_change) {
-    notify_moved(*msg.what, false);
+    notify_moved(*msg.what);
     end_superseded(*msg.what);
   }
 }
@@ -291,9 +291,8 @@ void service_state::on(const client_deregister_service& msg) {
   remember_change(gone.get(), nullptr, msg.cause);
   finish_change_of(revision, msg.answer);
   if (on_request) {
-    notify_moved(*gone, true);
-    end_superseded(*gone);
-    end_left_behind(*gone, true); // other nodes may never have seen the new registration
+    end_superseded(*gone); // for the copies of a bridge
+    end_left_behind(*gone, true);
   }
   note_use();
 }

@@ -75,7 +75,7 @@ private:
   void refuse(const publication_ptr& x);
   /// Null unless `x` belongs to a connection to this node whose client has moved.
   connection_ptr moved_connection(const publication& x) const;
-  void notify_moved(const publication& x, bool removed);
+  void notify_moved(const publication& x);
   /// A client has registered or deregistered `x`. Removes earlier registrations of the same
   /// instances at nodes that are down.
   void end_superseded(const publication& x);

@@ -23,15 +23,15 @@ void service_state::on(const client_moved& msg) {
     self->send(old->actor.get(), registered_elsewhere{msg.what->lease});
 }
 
-/// A client that was asked to move has registered `x` over its new connection, or removed it there.
-/// Notifies its old connection, if that was to this node.
-void service_state::notify_moved(const publication& x, bool removed) {
+/// A client that was asked to move has registered `x` over its new connection. Notifies its old
+/// connection, if that was to this node.
+void service_state::notify_moved(const publication& x) {
   if (!context->connections.table.has_moved() || !is_connection(x.lease->client.kind)
       || moved_connection(x))
     return;
   for (auto* y : table->sharing_address(x))
     if (auto old = moved_connection(*y))
-      self->send(old->actor.get(), registered_elsewhere{y->lease, removed});
+      self->send(old->actor.get(), registered_elsewhere{y->lease});
 }
 
 void service_state::end_superseded(const publication& x) {
@@ -74,10 +74,14 @@ void service_state::end_left_behind(const publication& x, bool is_whole) {
   if (x.lease->client.kind != client_kind::connection || x.lease->client.is_bridge()
       || !holds(distro_rule::end_left_behind))
     return;
-  for (auto* y : table->sharing_address(x)) {
+  auto others = table->sharing_address(x);
+  if (others.empty())
+    return;
+  publication_addresses addresses(x);
+  for (auto* y : others) {
     auto& client = y->lease->client;
     if (!is_connection(client.kind) || client.is_bridge()
-        || (is_whole && !publication_addresses(x).cover_most(*y)))
+        || (is_whole && !addresses.cover_most(*y)))
       continue;
     if (client.kind == client_kind::remote_connection)
       self->send(context->shard(client), connection_left{y->lease});
