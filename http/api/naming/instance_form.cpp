@@ -16,17 +16,18 @@ metadata_map parse_metadata_parameter(const http_call& c) {
   return std::move(*map);
 }
 
+/// Only v1 has other names for some parameters.
+std::string_view name_in(const http_call& c, std::string_view key, std::string_view alias) {
+  return c.speaks != dialect::result && c.optional(key).empty() ? alias : key;
+}
+
 instance_fields read_fields(const http_call& c) {
-  // Only v1 has other names for some parameters.
-  auto either = [&](std::string_view key, std::string_view alias) {
-    return c.speaks != dialect::result && c.optional(key).empty() ? alias : key;
-  };
   return {.ip = c.text("ip"),
           .port = c.number("port"),
-          .cluster = c.text(either("clusterName", "cluster"), default_cluster),
+          .cluster = c.text(name_in(c, "clusterName", "cluster"), default_cluster),
           .weight = c.decimal("weight", 1.0),
           .healthy = c.flag("healthy", true),
-          .enabled = c.flag(either("enabled", "enable"), true),
+          .enabled = c.flag(name_in(c, "enabled", "enable"), true),
           .ephemeral = c.flag("ephemeral", c.switches()->default_instance_ephemeral),
           .metadata = parse_metadata_parameter(c)};
 }
@@ -73,8 +74,7 @@ instance_form read_instance_form(const http_call& c, const instance_rules& rules
 }
 
 bool must_stay_offline(const http_call& c, const instance_form& form) {
-  if (!c.optional("enabled").empty()
-      || (c.speaks != dialect::result && !c.optional("enable").empty()))
+  if (!c.optional(name_in(c, "enabled", "enable")).empty())
     return false;
   auto view = c.context().naming.directory.find(form.service->view());
   auto* stored = view ? view->override_of(form.what) : nullptr;
