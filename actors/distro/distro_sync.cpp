@@ -34,8 +34,7 @@ bool must_wait(const replica& x, steady_time now) {
   return x.state == record_state::lapsed && x.owner && now < x.gone_since + lapse_delay;
 }
 
-/// No further change can be merged with this one, and the peer may need it as evidence that a proxy
-/// has stopped.
+/// Such a change can't wait, because the peer may need it as evidence that a proxy has stopped.
 bool is_closed(const cluster_context& cluster, const changed_record& x) {
   if (x.id.state != record_state::removed || x.lease->client.kind != client_kind::connection)
     return false;
