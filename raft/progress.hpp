@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 
 #include "protocol/time.hpp"
@@ -31,8 +32,12 @@ struct progress {
   std::uint64_t next = 1;
   /// In `replicate`: the number of unanswered requests with entries.
   std::uint32_t in_flight = 0;
-  /// In `probe` and `state`: a request is unanswered. It is repeated after the next heartbeat.
+  /// In `probe` and `state`: a request is unanswered.
   bool waits = false;
+  /// In `probe`: the last entry of that request.
+  std::uint64_t probed = 0;
+  /// In `state`: the latest heartbeat before that request. An answer to a later one shows its loss.
+  std::uint64_t chunk_round = 0;
   /// When the member last answered (§6.2).
   steady_time heard = never;
   /// The latest heartbeat that the member answered.
@@ -56,8 +61,9 @@ struct progress {
     waits = false;
   }
   void become_replicate() {
+    // If the entries of a probe were lost, the member rejects the next request.
+    next = std::max(matched, how == state::probe && waits ? probed : 0) + 1;
     how = state::replicate;
-    next = matched + 1;
     in_flight = 0;
     waits = false;
   }

@@ -149,7 +149,7 @@ void core::flush() {
   }
 }
 
-/// A heartbeat also repeats lost requests, and a member that has restarted waits for it.
+/// The answer to a heartbeat shows lost requests, and a member that has restarted waits for it.
 void core::send_heartbeats() {
   auto is_current = [this](auto& x) {
     return x.second.round == round_ && x.second.matched == log_.last_index();
@@ -157,10 +157,8 @@ void core::send_heartbeats() {
   bool is_idle = pending_reads_.empty() && std::ranges::all_of(progress_, is_current);
   heartbeat_due_ = now_ + (is_idle ? how_.idle_heartbeat : how_.heartbeat);
   ++round_;
-  for (auto& [id, x] : progress_) {
-    x.waits = false;
+  for (auto& [id, x] : progress_)
     send_append(id, x, false);
-  }
 }
 
 void core::send_next(member_id to, progress& x) {
@@ -201,6 +199,7 @@ void core::send_append(member_id to, progress& x, bool with_entries) {
       ++x.in_flight;
     } else {
       x.waits = true;
+      x.probed = previous + request.entries.size();
     }
   }
   x.sent_commit = commit_;
@@ -213,9 +212,15 @@ void core::send_chunk(member_id to, progress& x) {
     x.state_bytes = 0;
   }
   x.waits = true;
+  x.chunk_round = round_;
   auto& bytes = *offered_->bytes;
+  // The answer to the last part waits for the disk, and heartbeats overtake it. So that part may be
+  // repeated, and is short.
+  constexpr std::size_t last_part_bytes = 1024;
+  auto left = bytes.size() - x.state_bytes;
+  auto size = std::min(how_.chunk_bytes, left > last_part_bytes ? left - last_part_bytes : left);
   send(to, state_chunk{offered_->last, offered_->members, x.state_bytes, bytes.size(),
-                       bytes.substr(x.state_bytes, how_.chunk_bytes), round_});
+                       bytes.substr(x.state_bytes, size), round_});
 }
 
 progress* core::record_answer(member_id from, std::uint64_t round) {
@@ -232,6 +237,8 @@ void core::on(const message& from, const append_answer& x) {
   if (!heard)
     return;
   auto& to = *heard;
+  if (to.how == progress::state::state && x.round > to.chunk_round)
+    to.waits = false;
   if (x.index > log_.last_index()) // see `has_diverged`
     return;
   // The member has lost confirmed entries, because it runs on an old copy of its disk. Only the
@@ -267,7 +274,8 @@ void core::on(const message& from, const state_answer& x) {
     return;
   auto& to = *heard;
   if (to.how == progress::state::state && offered_ && x.last == offered_->last) {
-    to.waits = false;
+    if (x.received != to.state_bytes) // the answer to a repeated part must not cause another one
+      to.waits = false;
     to.state_bytes = std::min<std::uint64_t>(x.received, offered_->bytes->size());
     if (x.received >= offered_->bytes->size()) {
       to.note_match(x.last.index, round_);
