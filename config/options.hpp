@@ -245,7 +245,7 @@ struct cluster_options : grpc_tls_options {
   milliseconds load_patience{3'000};
   milliseconds rejoin_patience{15'000};
   milliseconds load_timeout{3'000};
-  std::size_t chunk_bytes_max = 1024 * 1024;
+  std::size_t chunk_bytes_max = 256 * 1024;
   /// If there are very many removals, the oldest ones are forgotten earlier.
   milliseconds tombstone_term{600'000};
 

@@ -33,6 +33,31 @@ connection_owner_ptr cluster_context::owner(const std::string& node, std::int64_
   return last;
 }
 
+void cluster_context::send_marker(cluster_peer& to, steady_time now) const {
+  if (auto number = to.deliveries.next_marker(now))
+    send(to, record_batch{.number = *number, .records = {}});
+}
+
+bool cluster_context::has_arrived(cluster_peer& to, steady_time sent, steady_time now) const {
+  if (to.deliveries.arrived() >= sent)
+    return true;
+  send_marker(to, now);
+  return false;
+}
+
+bool cluster_context::has_answered(cluster_peer& to, steady_time asked, steady_time now) const {
+  if (to.deliveries.answered() >= asked)
+    return true;
+  send_marker(to, now);
+  return false;
+}
+
+bool cluster_context::is_lost(cluster_peer& to, steady_time asked, milliseconds timeout,
+                              steady_time now) const {
+  return now - asked >= timeout
+         && (!to.open() || now - to.heard.load() >= timeout || has_answered(to, asked, now));
+}
+
 void cluster_context::assume_level(wire_level level) {
   auto before = assumed_level_.load();
   while (before < level && !assumed_level_.compare_exchange_weak(before, level)) {

@@ -63,10 +63,23 @@ struct cluster_context {
     return to.send(now()->incarnation(), std::move(message));
   }
 
+  // The next three look for evidence if they have none. So ask again after
+  // `delivery_check::interval`.
+
+  /// Whether the link no longer carries what was sent at that time.
+  bool has_arrived(cluster_peer& to, steady_time sent, steady_time now) const;
+  /// Whether the answer to a request of that time would have arrived.
+  bool has_answered(cluster_peer& to, steady_time asked, steady_time now) const;
+  /// Whether to give up a request without an answer, which is not the case on a link that is only
+  /// slow.
+  bool is_lost(cluster_peer& to, steady_time asked, milliseconds timeout, steady_time now) const;
+
   /// Describes an incarnation of a node. Its connections share the object.
   connection_owner_ptr owner(const std::string& node, std::int64_t incarnation);
 
 private:
+  void send_marker(cluster_peer& to, steady_time now) const;
+
   std::atomic<wire_level> assumed_level_{baseline_level};
   std::mutex owners_lock_;
   std::map<std::string, connection_owner_ptr> owners_;

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/cluster/delivery_check.hpp"
 #include "actors/cluster/peer_network.hpp"
 #include "actors/cluster_interfaces.hpp"
 #include "actors/runtime/cell.hpp"
@@ -68,6 +69,11 @@ public:
   cell<std::shared_ptr<peer_link>> accepted;
   peer_counters counters;
   peer_clients clients;
+  delivery_check deliveries;
+  /// When its last frame arrived.
+  std::atomic<steady_time> heard{never};
+  /// More changes are due than the last batch could take.
+  std::atomic<bool> has_backlog{false};
   /// The address at which this node has last reached it. Empty before that.
   cell<std::string> ip;
   /// Its last report. Null if there was none.

@@ -1,5 +1,7 @@
 #include "actors/distro/distro_load.hpp"
 
+#include <algorithm>
+
 #include "actors/base/countdown.hpp"
 #include "actors/cluster/replication.hpp"
 #include "logging/logs.hpp"
@@ -34,7 +36,7 @@ void distro_load_state::on(const begin_load& msg) {
 void distro_load_state::ask() {
   parts.clear();
   context->cluster->send(*peer, snapshot_request{position});
-  patient_until = context->clock.steady() + context->options.cluster.load_timeout;
+  waits_since = context->clock.steady();
   arm();
 }
 
@@ -42,7 +44,7 @@ void distro_load_state::on(snapshot_chunk& msg) {
   if (!loading || msg.from_bucket != position || msg.next_bucket <= msg.from_bucket
       || msg.part >= msg.parts || !parts.insert(msg.part).second)
     return; // part of an earlier request, or a duplicate
-  patient_until = context->clock.steady() + context->options.cluster.load_timeout;
+  waits_since = context->clock.steady();
   ticket_ptr done;
   if (parts.size() == msg.parts)
     done = std::make_shared<countdown>(
@@ -72,7 +74,8 @@ void distro_load_state::on(const link_state& msg) {
 void distro_load_state::on(const timer_fired& msg) {
   if (!timer.rings(msg))
     return;
-  if (loading && context->clock.steady() >= patient_until)
+  auto timeout = context->options.cluster.load_timeout;
+  if (loading && context->cluster->is_lost(*peer, waits_since, timeout, context->clock.steady()))
     end(false);
   send_parts();
   arm();
@@ -81,7 +84,10 @@ void distro_load_state::on(const timer_fired& msg) {
 void distro_load_state::arm() {
   auto now = context->clock.steady();
   if (loading)
-    timer.set(self, patient_until, now);
+    timer.set(
+      self,
+      std::max(waits_since + context->options.cluster.load_timeout, now + delivery_check::interval),
+      now);
   if (!wanted_parts.empty())
     timer.set_after(self, full_link_wait, now);
 }

@@ -47,8 +47,8 @@ private:
   std::set<std::uint32_t> parts;
   /// First bucket of the current chunk.
   std::uint32_t position = 0;
-  /// When loading fails unless the peer sends something.
-  steady_time patient_until{};
+  /// When the chunk was requested, or its last part arrived.
+  steady_time waits_since{};
   std::uint64_t records = 0;
   steady_time began{};
   /// Parts of the chunk requested by the peer that are not sent yet.

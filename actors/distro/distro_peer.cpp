@@ -336,6 +336,7 @@ void distro_peer_state::on(const peer_frame& msg) {
     incarnation = frame.sender_incarnation;
     auto now = context->clock.steady();
     last_heard = now;
+    peer->heard = now;
     if (is_new || now - heard_reported >= heard_interval)
       note_heard(std::nullopt);
     dial_early();
@@ -404,7 +405,13 @@ void distro_peer_state::on_peer(record_batch& msg) {
     send(batch_ack{msg.number});
 }
 
-void distro_peer_state::on_peer(batch_ack& msg) { self->send(peer->sync.get(), msg); }
+void distro_peer_state::on_peer(batch_ack& msg) {
+  if (delivery_check::is_marker(msg.number))
+    peer->deliveries.note_answer(msg.number, context->clock.steady());
+  else
+    self->send(peer->sync.get(), msg);
+}
+
 void distro_peer_state::on_peer(client_verify_failed& msg) {
   self->send(peer->sync.get(), std::move(msg));
 }

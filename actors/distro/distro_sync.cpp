@@ -14,9 +14,10 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// A batch ends when it has this many changes, or its records reach this size.
+/// A batch ends when it has this many changes, or its records reach this size. The heartbeats of
+/// Raft wait behind it.
 constexpr std::size_t batch_max = 500;
-constexpr std::size_t batch_bytes_max = 1024 * 1024;
+constexpr std::size_t batch_bytes_max = 256 * 1024;
 
 /// Within this time after a batch that was acknowledged, single changes need no acknowledgement.
 constexpr milliseconds ack_interval{100};
@@ -55,6 +56,7 @@ void distro_sync_state::start(node_context_ptr ctx, cluster_peer_ptr other) {
   tasks.emplace(opts.sync_window, opts.sync_tasks_max);
   // If the previous actor failed, `distro_verify` will find the changes that it had not sent.
   peer->counters.pending = 0;
+  peer->has_backlog = false;
 }
 
 void distro_sync_state::on(const client_changed& msg) {
@@ -120,6 +122,7 @@ void distro_sync_state::send_batch(steady_time now) {
     }
     taken.push_back(std::move(due.front()));
   }
+  peer->has_backlog = tasks->next_due().value_or(steady_time::max()) <= now;
   if (taken.empty())
     return;
   peer->counters.records_sent += message.records.size();
@@ -155,6 +158,7 @@ void distro_sync_state::on(const link_state& msg) {
   if (!msg.open) {
     auto& opts = context->options.cluster;
     tasks.emplace(opts.sync_window, opts.sync_tasks_max);
+    peer->has_backlog = false;
   }
   send_due(context->clock.steady());
 }
@@ -172,7 +176,8 @@ void distro_sync_state::on(const distro_delay_task& msg) {
   if (!timer.rings(msg))
     return;
   auto now = context->clock.steady();
-  if (under_way && now - under_way->sent >= context->options.cluster.sync_timeout)
+  auto timeout = context->options.cluster.sync_timeout;
+  if (under_way && context->cluster->is_lost(*peer, under_way->sent, timeout, now))
     give_up_batch(now);
   send_due(now);
 }
@@ -180,7 +185,8 @@ void distro_sync_state::on(const distro_delay_task& msg) {
 void distro_sync_state::arm(steady_time now) {
   auto due = tasks->next_due();
   if (under_way)
-    due = under_way->sent + context->options.cluster.sync_timeout;
+    due = std::max(under_way->sent + context->options.cluster.sync_timeout,
+                   now + delivery_check::interval);
   if (due)
     timer.set<distro_delay_task>(self, std::max(*due, now + 1ms), now);
 }

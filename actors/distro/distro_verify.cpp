@@ -11,8 +11,11 @@ namespace nacre {
 
 namespace {
 
-/// Number of records after which a listing is sent and the next one started.
-constexpr std::size_t listing_max = 5'000;
+/// Size after which a listing is sent and the next one started. The heartbeats of Raft wait behind
+/// it.
+constexpr std::size_t listing_bytes_max = std::size_t{256} * 1024;
+/// What a listing needs for a record, apart from its names.
+constexpr std::size_t summary_bytes = 32;
 /// Leaves time for other work between two listings.
 constexpr milliseconds listing_interval{50};
 /// Number of records that a comparison lists of buckets that may differ only for a moment.
@@ -40,7 +43,7 @@ void distro_verify_state::on(const link_state& msg) {
 
 void distro_verify_state::send_digests() {
   auto& cluster = *context->cluster;
-  if (!peer->open() || !cluster.now()->own().loaded)
+  if (!peer->open() || !cluster.now()->own().loaded || peer->has_backlog)
     return;
   if (cluster.send(*peer, verify_request{cluster.replicas.digests()}))
     ++peer->counters.verifies;
@@ -76,15 +79,25 @@ void distro_verify_state::on(const timer_fired& msg) {
 
 void distro_verify_state::send_listing() {
   auto& cluster = *context->cluster;
-  verify_listing listing;
-  for (; !to_list.empty() && listing.records.size() < listing_max; to_list.pop_front()) {
-    listing.buckets.push_back(to_list.front());
-    for (auto& x : cluster.replicas.bucket(to_list.front()))
-      listing.records.push_back({key_of(x), x.version, x.state});
-  }
-  if (!listing.buckets.empty())
+  auto now = context->clock.steady();
+  if (peer->has_backlog) // it would only find what is on its way
+    to_list.clear();
+  if (!to_list.empty() && cluster.has_arrived(*peer, long_listing_sent, now)) {
+    verify_listing listing;
+    for (std::size_t bytes = 0; !to_list.empty() && bytes < listing_bytes_max;
+         to_list.pop_front()) {
+      listing.buckets.push_back(to_list.front());
+      for (auto& x : cluster.replicas.bucket(to_list.front())) {
+        auto& key = listing.records.emplace_back(key_of(x), x.version, x.state).key;
+        bytes += summary_bytes + key.client.size() + key.namespace_id.size() + key.group.size()
+                 + key.service.size();
+      }
+    }
     cluster.send(*peer, std::move(listing));
-  if (auto now = context->clock.steady(); !to_list.empty())
+    if (!to_list.empty())
+      cluster.has_arrived(*peer, long_listing_sent = now, now); // starts to look for evidence
+  }
+  if (!to_list.empty())
     timer.set_after(self, listing_interval, now);
 }
 

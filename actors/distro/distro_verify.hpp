@@ -41,6 +41,8 @@ private:
   cluster_peer_ptr peer;
   bucket_choice choice;
   std::deque<std::uint32_t> to_list;
+  /// The next listing waits until this one has arrived.
+  steady_time long_listing_sent = never;
   alarm timer;
 };
 
