@@ -13,8 +13,8 @@ namespace nacre {
 
 namespace {
 
-/// A link only holds a limited number of bytes.
-constexpr std::size_t parts_at_once = 8;
+/// Other writes wait behind these parts, which must reach all members before a write times out.
+constexpr std::size_t parts_at_once = 2;
 
 /// A content's number within its command goes into the top bits of its id, because the ids of one
 /// node already differ in the lower bits.

@@ -49,8 +49,8 @@ public:
     std::uint64_t total_bytes_max = std::uint64_t{1} << 30;
     /// A content is stored in parts of this size, so that a long one can be sent piece by piece.
     std::size_t part_bytes = 256 * 1024;
-    /// `rows` adds no further row to a result of this size.
-    std::size_t rows_bytes = 512 * 1024;
+    /// `rows` adds no further row to a result of this size. Heartbeats and votes wait behind it.
+    std::size_t rows_bytes = 64 * 1024;
   };
 
   /// @param in_use is held while the database is used

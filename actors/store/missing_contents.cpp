@@ -60,9 +60,10 @@ std::vector<std::string> missing_contents::names(std::size_t count_max) const {
 // --- requests ---
 
 std::vector<missing_contents::request>
-missing_contents::requests(const std::vector<raft::member_id>& sources, steady_time now) {
+missing_contents::requests(const std::vector<raft::member_id>& sources, steady_time now,
+                           const loss_test& is_lost) {
   follow_sources(sources, now);
-  end_silent_requests(now);
+  end_silent_requests(now, is_lost);
   std::vector<request> out;
   for (auto next = fetches_.begin(); next != fetches_.end();)
     if (auto& [number, x] = *next++; x.source == raft::nobody)
@@ -95,14 +96,14 @@ void missing_contents::follow_sources(const std::vector<raft::member_id>& source
 }
 
 /// A member that still sends answers is only slow. Asking again would make its link slower.
-void missing_contents::end_silent_requests(steady_time now) {
+void missing_contents::end_silent_requests(steady_time now, const loss_test& is_lost) {
   for (auto& [number, x] : fetches_) {
     if (x.source == raft::nobody)
       continue;
     auto known = sources_.find(x.source);
     if (known != sources_.end()) {
       auto& member = known->second;
-      if (now - std::max(x.asked, member.answered) < answer_patience)
+      if (now - std::max(x.asked, member.answered) < answer_patience || !is_lost(x.source, x.asked))
         continue;
       if (now - member.last_silence >= answer_patience)
         member = {member.answered, member.silences + 1, now};

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -46,9 +47,12 @@ public:
     raft::member_id to;
     config_gap rows;
   };
+  /// Whether a request of that time has got lost, and doesn't just wait behind other traffic.
+  using loss_test = std::function<bool(raft::member_id, steady_time asked)>;
   /// The requests to send now. Call this regularly, and after each answer.
   /// @param sources the reachable members, the most promising one first
-  std::vector<request> requests(const std::vector<raft::member_id>& sources, steady_time now);
+  std::vector<request> requests(const std::vector<raft::member_id>& sources, steady_time now,
+                                const loss_test& is_lost);
 
   /// @returns the change that writes a content, if this answer completes it
   std::optional<configs::effect> receive(raft::member_id from, const store_config_answer& x,
@@ -75,7 +79,7 @@ private:
   };
 
   void follow_sources(const std::vector<raft::member_id>& sources, steady_time now);
-  void end_silent_requests(steady_time now);
+  void end_silent_requests(steady_time now, const loss_test& is_lost);
   bool has_room() const;
   /// Sends the next request for a content, or gives it up if there is nobody to ask.
   void ask(std::uint64_t number, const std::vector<raft::member_id>& sources, steady_time now,

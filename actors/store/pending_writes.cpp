@@ -11,7 +11,7 @@ constexpr std::size_t writes_max = 10'000;
 constexpr std::size_t bytes_max = 64 * 1024 * 1024;
 
 /// If a request isn't committed after this time, it may have been lost on the way to the leader.
-constexpr milliseconds resend_after{500};
+constexpr milliseconds doubt_after{300};
 
 } // namespace
 
@@ -51,11 +51,12 @@ std::vector<std::string> pending_writes::take_new(steady_time now, std::uint64_t
   return requests;
 }
 
-std::vector<std::string> pending_writes::take_unconfirmed(steady_time now, std::uint64_t term) {
+std::vector<std::string> pending_writes::take_unconfirmed(steady_time now, std::uint64_t term,
+                                                          const loss_test& is_lost) {
   std::vector<std::string> requests;
   for (auto next = writes_.begin(); next != writes_.upper_bound(last_sent_); ++next) {
     auto& x = next->second;
-    if (x.sent_in_term == term && now - x.sent < resend_after)
+    if (x.sent_in_term == term && (now - x.sent < doubt_after || !is_lost(x.request, x.sent)))
       continue;
     requests.push_back(x.request);
     x.sent = now;

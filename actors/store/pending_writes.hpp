@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -38,8 +39,11 @@ public:
 
   /// Returns the requests that no leader has been sent yet.
   std::vector<std::string> take_new(steady_time now, std::uint64_t term);
-  /// Returns the requests that the leader may have missed, or that only an earlier leader has.
-  std::vector<std::string> take_unconfirmed(steady_time now, std::uint64_t term);
+  /// Whether the leader has missed a request that was sent at that time.
+  using loss_test = std::function<bool(const std::string& request, steady_time sent)>;
+  /// Returns the requests that the leader has missed, or that only an earlier leader has.
+  std::vector<std::string> take_unconfirmed(steady_time now, std::uint64_t term,
+                                            const loss_test& is_lost);
 
   /// Removes a committed write. @returns null if it was requested elsewhere or has expired
   ticket_ptr take_committed(const replicated::request& x);

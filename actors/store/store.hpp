@@ -27,6 +27,8 @@
 
 namespace nacre {
 
+class cluster_peer;
+
 /// State of the `store` actor: this node's member of the Raft group, and the replicated state. It
 /// starts from what is on the disk, also after a failure. Queries never return to an older state.
 struct store_state : actor_state {
@@ -142,6 +144,10 @@ private:
   bool is_of_group(const store_heard& from);
   bool send(raft::member_id to, decltype(store_message::what) what);
   bool send(const std::string& address, decltype(store_message::what) what);
+  /// Null if the address of that member is unknown.
+  std::shared_ptr<cluster_peer> peer_of(raft::member_id x) const;
+  /// Whether to give up a request for contents or history.
+  bool is_unanswered(raft::member_id by, steady_time asked, steady_time now) const;
   void send_messages();
   void list_members();
   void say_hello();
@@ -312,6 +318,7 @@ private:
     /// During the copy, all members have lacked history.
     bool is_partial = false;
     steady_time asked = never;
+    raft::member_id source = raft::nobody;
     /// Requests without an answer. Each selects the next member.
     std::size_t silences = 0;
     bool is_writing = false;

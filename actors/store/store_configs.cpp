@@ -163,9 +163,13 @@ std::vector<raft::member_id> store_state::content_sources(steady_time now) const
 }
 
 void store_state::fetch_contents(steady_time now) {
-  if (configs.missing.size() > 0)
-    for (auto& x : configs.missing.requests(content_sources(now), now))
-      send(x.to, store_config_request{x.rows});
+  if (configs.missing.size() == 0)
+    return;
+  auto is_lost = [&](raft::member_id by, steady_time asked) {
+    return is_unanswered(by, asked, now);
+  };
+  for (auto& x : configs.missing.requests(content_sources(now), now, is_lost))
+    send(x.to, store_config_request{x.rows});
 }
 
 void store_state::on_peer(const store_heard& from, store_config_answer& x) {

@@ -46,7 +46,7 @@ void store_state::ask_for_history(steady_time now) {
     history.is_partial = history.is_partial || members->all_lack_history(now);
   bool needs_contents = configs.is_loading || state.configs().last_number < history.gap.until;
   if (history.gap.empty() || needs_contents || history.is_writing || !disk.failure.empty()
-      || now - history.asked < missing_contents::answer_patience)
+      || (history.asked != never && !is_unanswered(history.source, history.asked, now)))
     return;
   auto sources = content_sources(now);
   if (sources.empty())
@@ -60,7 +60,8 @@ void store_state::ask_for_history(steady_time now) {
     history.part =
       is_long ? config_gap{config_archive::end_of(history.older.until), gap.until} : gap;
   }
-  send(sources[history.silences % sources.size()], store_config_request{history.part});
+  history.source = sources[history.silences % sources.size()];
+  send(history.source, store_config_request{history.part});
 }
 
 void store_state::take_history(store_config_answer& x) {

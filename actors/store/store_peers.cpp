@@ -34,6 +34,16 @@ bool store_state::send(raft::member_id to, decltype(store_message::what) what) {
   return !address.empty() && send(address, std::move(what));
 }
 
+std::shared_ptr<cluster_peer> store_state::peer_of(raft::member_id x) const {
+  return members ? context->cluster->peers.find(members->address_of(x)) : nullptr;
+}
+
+bool store_state::is_unanswered(raft::member_id by, steady_time asked, steady_time now) const {
+  auto patience = missing_contents::answer_patience;
+  auto peer = peer_of(by);
+  return peer ? context->cluster->is_lost(*peer, asked, patience, now) : now - asked >= patience;
+}
+
 void store_state::send_messages() {
   for (auto& x : core->take_messages())
     if (!has_twin())

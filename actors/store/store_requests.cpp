@@ -1,5 +1,6 @@
 // Requests that wait for the group: writes, linearizable reads, and changes by operators.
 #include <algorithm>
+#include <unordered_set>
 
 #include "actors/cluster/client_loads.hpp"
 #include "actors/cluster/cluster_context.hpp"
@@ -76,8 +77,22 @@ void store_state::send_writes() {
 }
 
 void store_state::resend_writes() {
-  if (leader() != raft::nobody)
-    send_to_leader(writes.take_unconfirmed(context->clock.steady(), core->term()));
+  if (leader() == raft::nobody)
+    return;
+  auto now = context->clock.steady();
+  auto peer = core->leads() ? nullptr : peer_of(leader());
+  std::unordered_set<std::string_view> in_log; // these only wait for the disks
+  auto is_lost = [&](const std::string& request, steady_time sent) {
+    if (peer && !context->cluster->has_answered(*peer, sent, now))
+      return false;
+    auto& log = core->entries();
+    if (in_log.empty())
+      for (auto index = core->applied() + 1; index <= log.last_index(); ++index)
+        if (log.term_at(index) == core->term())
+          in_log.insert(log.at(index).data);
+    return !in_log.contains(request);
+  };
+  send_to_leader(writes.take_unconfirmed(now, core->term(), is_lost));
 }
 
 void store_state::send_to_leader(std::vector<std::string> requests) {

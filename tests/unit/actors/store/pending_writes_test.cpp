@@ -22,6 +22,9 @@ std::uint64_t add(pending_writes& writes, const pending_write& caller, std::int6
   return x.number;
 }
 
+bool is_lost(const std::string&, steady_time) { return true; }
+bool is_slow(const std::string&, steady_time) { return false; }
+
 replicated::request request_of(std::uint64_t from_session, std::uint64_t number) {
   replicated::request x;
   x.session = from_session;
@@ -35,14 +38,16 @@ TEST_CASE("a request is sent once, and again if the leader may not have it") {
   pending_writes writes(session);
   pending_write first, second;
   add(writes, first);
-  CHECK(writes.take_unconfirmed(at(0), term).empty()); // too early to send it again
+  CHECK(writes.take_unconfirmed(at(0), term, is_lost).empty()); // too early to send it again
   CHECK(writes.take_new(at(0), term).size() == 1);
   CHECK(writes.take_new(at(0), term).empty());
   add(writes, second);
   CHECK(writes.take_new(at(100), term).size() == 1);
-  CHECK(writes.take_unconfirmed(at(499), term).empty());
-  CHECK(writes.take_unconfirmed(at(500), term).size() == 1);
-  CHECK(writes.take_unconfirmed(at(501), term + 1).size() == 2); // a new leader has neither of them
+  CHECK(writes.take_unconfirmed(at(299), term, is_lost).empty());
+  CHECK(writes.take_unconfirmed(at(300), term, is_lost).size() == 1);
+  CHECK(writes.take_unconfirmed(at(2'000), term, is_slow).empty());
+  // A new leader has neither of them.
+  CHECK(writes.take_unconfirmed(at(2'001), term + 1, is_slow).size() == 2);
 }
 
 TEST_CASE("a request is not sent after its time, even if it has not expired yet") {
@@ -77,7 +82,7 @@ TEST_CASE("an expired write is removed, and is not sent again") {
   CHECK(writes.take_new(at(0), term).size() == 2);
   CHECK(writes.take_expired(at(2'999)).empty());
   CHECK(writes.take_expired(at(3'000)).size() == 1);
-  CHECK(writes.take_unconfirmed(at(3'000), term).size() == 1);
+  CHECK(writes.take_unconfirmed(at(3'000), term, is_lost).size() == 1);
   auto next = writes.next_request();
   CHECK(next.number == number + 1);
   CHECK(next.answered_below == number); // no caller waits for earlier ones
