@@ -24,6 +24,7 @@ simulated_cluster::simulated_cluster(std::uint64_t seed, std::size_t count)
 }
 
 simulated_cluster::~simulated_cluster() {
+  CHECK_MESSAGE(net->excess().empty(), "I19: ", net->excess());
   for (std::size_t i = 0; i < nodes.size(); ++i)
     if (up(i))
       crash(i);

@@ -12,7 +12,22 @@ constexpr std::int64_t dead_cable_ms = 10'000;
 
 constexpr std::int64_t dial_timeout_ms = 2'000;
 
+/// What a connection takes from its queue before the peer has read it.
+constexpr std::size_t window_bytes = std::size_t{256} * 1024;
+
 } // namespace
+
+bool simulated_network::lane::is_full() const {
+  auto waiting = queue.size();
+  std::size_t taken = 0;
+  for (const auto& frame : queue) {
+    taken += frame.size();
+    if (taken > sent_bytes + window_bytes)
+      break;
+    --waiting;
+  }
+  return waiting >= link_limits().waiting_frames_max;
+}
 
 /// The dialer's end of a connection.
 class simulated_link final : public peer_link {
@@ -147,24 +162,68 @@ void simulated_network::try_open(const cable_ptr& x) {
 }
 
 bool simulated_network::send(const cable_ptr& x, std::string frame, bool back) {
-  if (!x->open || x->closed || frame.size() > frame_bytes_max
+  auto& way = x->lanes.at(back);
+  if (!x->open || x->closed || frame.size() > frame_bytes_max || way.is_full()
       || x->waiting_bytes + frame.size() > link_limits().waiting_bytes_max)
     return false;
   ++frames_;
-  auto passes_now = [this, x, back] {
-    return back ? passes(x->to, x->from) : passes(x->from, x->to);
-  };
-  if (!passes_now() || chance(now.loss) || (loses && loses(frame)))
+  if (!passes(*x, back) || chance(now.loss) || (loses && loses(frame)))
     return true; // the sender doesn't notice the loss
-  for (int copies = chance(now.doubled) ? 2 : 1; copies > 0; --copies) {
+  if (chance(now.doubled))
+    launch(x, frame, back, delay(), true);
+  if (now.kbit_per_s == 0) {
+    launch(x, std::move(frame), back, delay());
+  } else {
     x->waiting_bytes += frame.size();
-    schedule(delay(), [this, x, frame, back, passes_now] {
-      x->waiting_bytes -= frame.size();
-      if (!x->closed && passes_now())
-        deliver(x, frame, back);
-    });
+    way.queue.push_back(std::move(frame));
   }
   return true;
+}
+
+void simulated_network::transmit(std::int64_t span_ms) {
+  std::map<std::string, std::vector<std::pair<cable_ptr, bool>>> senders;
+  for (auto& [number, x] : cables_)
+    for (bool back : {false, true})
+      if (!x->lanes.at(back).queue.empty())
+        senders[back ? x->to : x->from].emplace_back(x, back);
+  for (auto& [address, ways] : senders) {
+    auto left = now.kbit_per_s == 0 ? link_limits().waiting_bytes_max * ways.size()
+                                    : now.kbit_per_s * static_cast<std::size_t>(span_ms) / 8;
+    while (!ways.empty() && left >= ways.size()) { // in equal shares, as TCP does
+      auto share = left / ways.size();
+      for (auto& [x, back] : ways)
+        left -= transmit(x, back, share);
+      std::erase_if(ways, [](auto& way) { return way.first->lanes.at(way.second).queue.empty(); });
+    }
+  }
+}
+
+std::size_t simulated_network::transmit(const cable_ptr& x, bool back, std::size_t bytes) {
+  auto& way = x->lanes.at(back);
+  way.sent_bytes += bytes;
+  for (; !way.queue.empty() && way.queue.front().size() <= way.sent_bytes; way.queue.pop_front()) {
+    way.sent_bytes -= way.queue.front().size();
+    x->waiting_bytes -= way.queue.front().size();
+    way.last_arrival_ms = std::max(way.last_arrival_ms, now_ms_ + delay());
+    launch(x, std::move(way.queue.front()), back, way.last_arrival_ms - now_ms_);
+  }
+  return way.queue.empty() ? bytes - std::exchange(way.sent_bytes, 0) : bytes;
+}
+
+void simulated_network::launch(const cable_ptr& x, std::string frame, bool back,
+                               std::int64_t after_ms, bool is_copy) {
+  x->waiting_bytes += frame.size();
+  schedule(after_ms, [this, x, frame = std::move(frame), back, is_copy] {
+    x->waiting_bytes -= frame.size();
+    if (x->closed || !passes(*x, back))
+      return;
+    auto& meter = x->lanes.at(back).meter;
+    if (!is_copy)
+      meter.add(frame);
+    if (auto found = meter.excess(); !found.empty())
+      excess_ = (back ? x->to + " to " + x->from : x->from + " to " + x->to) + ": " + found;
+    deliver(x, frame, back);
+  });
 }
 
 void simulated_network::deliver(const cable_ptr& x, const std::string& frame, bool back) {
@@ -210,7 +269,7 @@ void simulated_network::check_cables() {
 }
 
 void simulated_network::run(std::int64_t now_ms) {
-  now_ms_ = now_ms;
+  transmit(now_ms - std::exchange(now_ms_, now_ms));
   while (!events_.empty() && events_.begin()->first.first <= now_ms_) {
     auto what = std::move(events_.begin()->second);
     events_.erase(events_.begin());

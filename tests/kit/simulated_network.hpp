@@ -1,5 +1,7 @@
 #pragma once
 
+#include <array>
+#include <deque>
 #include <functional>
 #include <map>
 #include <memory>
@@ -10,11 +12,12 @@
 #include <vector>
 
 #include "actors/cluster/peer_network.hpp"
+#include "tests/kit/link_meter.hpp"
 
 namespace nacre::test {
 
 /// Simulates the network between nodes in virtual time. A seed decides which frames are delayed,
-/// lost, duplicated or reordered. Tests can cut single directions.
+/// lost, duplicated or reordered. Tests can cut single directions, and limit the bandwidth.
 class simulated_network : public std::enable_shared_from_this<simulated_network> {
 public:
   struct faults {
@@ -22,6 +25,9 @@ public:
     double doubled = 0;
     std::int64_t delay_min_ms = 0;
     std::int64_t delay_max_ms = 0;
+    /// What each node can send, shared by its links. These then keep the order of frames. 0 is
+    /// unlimited.
+    std::size_t kbit_per_s = 0;
   };
 
   explicit simulated_network(std::mt19937_64& rng) : rng_(rng) {}
@@ -71,9 +77,22 @@ public:
 
   std::uint64_t frames() const { return frames_; }
 
+  /// A link that has broken I19. Empty if there is none.
+  const std::string& excess() const { return excess_; }
+
 private:
   friend class simulated_link;
   friend class simulated_return_link;
+  /// One direction of a connection.
+  struct lane {
+    /// Frames that wait for bandwidth, and how much of the first one has been sent.
+    std::deque<std::string> queue;
+    std::size_t sent_bytes = 0;
+    std::int64_t last_arrival_ms = 0;
+    link_meter meter;
+
+    bool is_full() const;
+  };
   struct cable {
     std::uint64_t number = 0;
     std::string from;
@@ -85,6 +104,8 @@ private:
     std::size_t waiting_bytes = 0;
     /// Since when the connection is dead, or -1.
     std::int64_t dead_since_ms = -1;
+    /// From the dialer, and back.
+    std::array<lane, 2> lanes;
   };
   using cable_ptr = std::shared_ptr<cable>;
 
@@ -99,6 +120,16 @@ private:
   void try_open(const cable_ptr& x);
   /// @param back whether the acceptor sends it
   bool send(const cable_ptr& x, std::string frame, bool back);
+  /// Gives the waiting frames the bandwidth of this time.
+  void transmit(std::int64_t span_ms);
+  /// Sends up to `bytes` of a queue. @returns how many it has sent
+  std::size_t transmit(const cable_ptr& x, bool back, std::size_t bytes);
+  /// @param is_copy the network has doubled it
+  void launch(const cable_ptr& x, std::string frame, bool back, std::int64_t after_ms,
+              bool is_copy = false);
+  bool passes(const cable& x, bool back) const {
+    return back ? passes(x.to, x.from) : passes(x.from, x.to);
+  }
   void deliver(const cable_ptr& x, const std::string& frame, bool back);
   void close(const cable_ptr& x, link_end end, const std::string& why);
   std::vector<cable_ptr> cables() const;
@@ -108,6 +139,7 @@ private:
   std::int64_t now_ms_ = 0;
   std::uint64_t order_ = 0;
   std::uint64_t frames_ = 0;
+  std::string excess_;
   std::map<std::pair<std::int64_t, std::uint64_t>, std::function<void()>> events_;
   std::map<std::string, link_handlers> nodes_;
   std::set<std::pair<std::string, std::string>> cut_;

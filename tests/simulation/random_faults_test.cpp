@@ -439,8 +439,9 @@ private:
     net->now.loss = chance(50) ? 0 : 0.01 * static_cast<double>(pick(21));
     net->now.doubled = chance(50) ? 0 : 0.01 * static_cast<double>(pick(21));
     net->now.delay_max_ms = chance(50) ? 2 : static_cast<std::int64_t>(pick(1'500));
+    net->now.kbit_per_s = chance(50) ? 0 : 4'000 + pick(20'000);
     note("network: loss ", net->now.loss, " doubled ", net->now.doubled, " delay up to ",
-         net->now.delay_max_ms);
+         net->now.delay_max_ms, " kbit/s ", net->now.kbit_per_s);
   }
 
   void step_clock(std::size_t i) {

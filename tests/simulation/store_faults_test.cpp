@@ -43,6 +43,7 @@ public:
     // A leader that has restarted doesn't know that a surplus voter was replaced.
     node_options.cluster.unlisted_voters_after = 30s;
     mixes_election_timeouts = seed % 3 != 0;
+    net->now.kbit_per_s = seed % 5 == 0 ? 500 : 0; // slow even for the tiny sizes
     node_options.configs.cache_bytes_max = chance(70) ? pick(2'000) : 1'000'000;
     for (std::size_t i = 0; i < nodes.size(); ++i)
       watch_disk(i);
