@@ -1,7 +1,5 @@
 #include "net/http2/http2_callbacks.hpp"
 
-#include <algorithm>
-
 // Some builds of nghttp2 1.52 have neither this function nor the limit that it sets. The weak
 // reference lets nacre start with all of them, whichever it was built with.
 extern "C" [[gnu::weak]] void nghttp2_option_set_stream_reset_rate_limit(nghttp2_option* option,
@@ -120,13 +118,6 @@ bool http2_session::on_frame(const nghttp2_frame& frame) {
   return !flooded_;
 }
 
-void http2_session::on_ping(const nghttp2_ping& ping) {
-  bool is_answer = (ping.hd.flags & NGHTTP2_FLAG_ACK) != 0;
-  if (leaving_ && is_answer
-      && std::equal(std::begin(leaving_ping), std::end(leaving_ping), std::begin(ping.opaque_data)))
-    go_away_now();
-}
-
 bool http2_session::on_frame_begin(std::uint8_t type) {
   if (failed_) // a call closed the connection
     return false;
@@ -173,6 +164,7 @@ const nghttp2_option* http2_session::callbacks::options() {
     if (nghttp2_option_new(&x) != 0)
       throw std::bad_alloc();
     nghttp2_option_set_no_closed_streams(x, 1);
+    nghttp2_option_set_no_auto_ping_ack(x, 1);
     nghttp2_option_set_max_deflate_dynamic_table_size(x, sent_table_bytes);
     if (nghttp2_option_set_stream_reset_rate_limit)
       nghttp2_option_set_stream_reset_rate_limit(x, unlimited, unlimited);

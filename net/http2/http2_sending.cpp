@@ -70,6 +70,7 @@ void http2_session::send(http2_call& call, outgoing_message message) {
   auto* last = next.get();
   (call.last_ ? call.last_->next : call.first_) = std::move(next);
   call.last_ = last;
+  answer_probe_if_due();
   if (call.headers_sent_)
     wake(call);
   else
@@ -149,6 +150,11 @@ void http2_session::on_frame_sent(const nghttp2_frame& frame) {
   if (frame.hd.type != NGHTTP2_DATA && frame.hd.type != NGHTTP2_HEADERS)
     return;
   allowance_.earn(frame_allowance::sent_frame);
+  if (frame.hd.type == NGHTTP2_DATA) {
+    sent_since_probe_ += frame.hd.length;
+    if (probe_) // behind the data, which then causes no new probe
+      answer_probe();
+  }
   bool is_last = (frame.hd.flags & NGHTTP2_FLAG_END_STREAM) != 0;
   // The call is over. Ask the client not to send the rest of its request.
   if (handler_ && is_last && frame.hd.type == NGHTTP2_HEADERS

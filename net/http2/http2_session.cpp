@@ -160,6 +160,7 @@ void http2_session::go_away_now() {
 
 void http2_session::check_deadlines(steady_time now, bool data_waits) {
   now_ = now;
+  answer_probe_if_due();
   if (!has_deadlines_)
     return;
   has_deadlines_ = false;

@@ -94,7 +94,7 @@ public:
   /// Starts a call on a connection that this node opened.
   void open(const http2_call_ptr& call, std::string_view path, const call_origin& from);
 
-  /// Ends the calls whose deadline has passed.
+  /// Ends the calls whose deadline has passed, and answers a ping that has waited long enough.
   /// @param data_waits the node has not processed all data yet, so no message is late
   void check_deadlines(steady_time now, bool data_waits = false);
 
@@ -172,6 +172,9 @@ private:
   /// Charges the peer for a frame. @returns false if it has sent too many
   bool spend(std::int64_t price);
   void on_ping(const nghttp2_ping& ping);
+  void answer_ping(const std::uint8_t* payload);
+  void answer_probe();
+  void answer_probe_if_due();
 
   // These two return false if the connection has to end.
   bool on_frame_begin(std::uint8_t type);
@@ -249,6 +252,11 @@ private:
   std::int32_t last_stream_ = 0;
   steady_time now_;
   steady_time last_call_;
+  /// The payload of a ping whose answer waits for the next message. Null if there is none.
+  const std::uint8_t* probe_ = nullptr;
+  steady_time probe_arrived_;
+  /// Message bytes since the last answer to such a ping.
+  std::size_t sent_since_probe_ = 0;
   frame_allowance allowance_;
   bool begun_ = false;
   bool has_deadlines_ = false;
@@ -257,6 +265,7 @@ private:
   bool failed_ = false;
   bool has_paused_ = false;
   bool peer_compresses_ = false;
+  bool sends_keepalives_ = false;
   /// The client was asked to start no more calls.
   bool leaving_ = false;
   /// Whether `receive` or `collect` is running.

@@ -407,6 +407,44 @@ TEST_CASE("after a fatal error, calls end immediately, and the client gets only 
   CHECK(end.session.is_over());
 }
 
+TEST_CASE("the answer to a bandwidth probe travels behind the next message, unless it is urgent") {
+  const std::string of_go("\x02\x04\x10\x10\x09\x0e\x07\x07"), of_java("\0\0\0\0\0\0\x04\xd2", 8);
+  for (const auto& probe : {of_go, of_java}) {
+    http2_end end;
+    end.handler.on_each = nullptr;
+    REQUIRE(end.receive(opening + call_frames(1, "x")));
+    end.collect();
+    auto& call = *end.handler.calls.at(0);
+    auto answer = frame(ping, 1, 0, probe);
+    auto answer_to = [&](const std::string& payload) {
+      REQUIRE(end.receive(frame(ping, 0, 0, payload)));
+      return end.collect();
+    };
+    CHECK(answer_to(probe) == "");
+    CHECK(answer_to(probe) == answer); // only one waits
+    call.send(message_of("short"));
+    CHECK(end.collect().ends_with("short" + answer));
+
+    CHECK(answer_to(probe) == "");
+    end.session.check_deadlines(end.now + milliseconds(7'999));
+    CHECK(end.collect() == "");
+    end.session.check_deadlines(end.now + milliseconds(8'000));
+    CHECK(end.collect() == answer);
+
+    CHECK(answer_to(probe) == "");
+    call.send(message_of(std::string(20'000, 'x')));
+    CHECK(end.collect().starts_with(answer));
+    CHECK(answer_to(probe) == answer); // the client may need a larger window
+    CHECK(answer_to(probe) == "");
+
+    const std::string keepalive(8, '\0');
+    CHECK(answer_to(keepalive) == frame(ping, 1, 0, keepalive));
+    call.send(message_of("short"));
+    CHECK(end.collect().ends_with(answer));
+    CHECK(answer_to(probe) == answer); // it may be a keepalive too
+  }
+}
+
 TEST_CASE("headers that are endless or too many are refused") {
   http2_end end;
   // One header of 4,000 bytes, to which the rest refers repeatedly.
