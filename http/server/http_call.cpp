@@ -325,8 +325,11 @@ propose http_call::proposal_of(replicated::command x, ticket_ptr answer) const {
 std::string http_call::if_version() const {
   constexpr std::size_t bytes_max = std::size_t{64} * 1024;
   auto text = params.find("ifVersion");
+  if (text && text->size() > bytes_max)
+    throw refusal{
+      own_error(400, "ifVersion has more than " + std::to_string(bytes_max) + " bytes")};
   // An empty variable of a script must not switch the condition off.
-  if (text && (is_blank(*text) || text->size() > bytes_max))
+  if (text && is_blank(*text))
     throw refusal{
       own_error(400, "ifVersion must be none, or versions that are separated by commas")};
   return std::string(trim(text.value_or("")));
