@@ -19,6 +19,7 @@
 #include "actors/tables/request_times.hpp"
 #include "app/data_folder.hpp"
 #include "app/random_id.hpp"
+#include "cli/local_node.hpp"
 #include "config/load_options.hpp"
 #include "config/usable_cores.hpp"
 #include "config/usable_memory.hpp"
@@ -233,6 +234,9 @@ bool node_process::start() {
     cluster_->start();
   udp_->start();
   http_.start();
+  auto address = local_address(opts);
+  address.port = http_.port();
+  write_address_file(opts.data_dir, address);
   sdk_.emplace(io_, system_, environment_, opts.http.address_of_grpc(),
                static_cast<std::uint16_t>(http_.port() + sdk_port_offset));
   if (opts.http.console_port != 0) {

@@ -73,44 +73,40 @@ store_gaps download_backup(cli::call& c) {
   return back_up_store(fetch, "the store of the node", file, wanted_if_incomplete(c));
 }
 
-/// A node that is cut off keeps running, but gets no changes. @throws cli::failure
-void require_leader(const std::string& store_report) {
-  json_answer answer(store_report);
-  if (answer.root()["leader"].string().value_or("0") == "0")
-    throw cli::failure("the node has no leader, so the backup may lack the latest changes. Use "
-                       "another node if one has a leader");
+/// Why the data of a node may lack the latest changes. Empty if it is current.
+std::string doubt_about(const json_value& report) {
+  if (auto problem = report["problem"].text(); report["state"].string() != "current")
+    return "the node is not current" + (problem.empty() ? "" : " (" + printable(problem) + ')');
+  return report["leader"].string().value_or("0") == "0" ? "the node has no leader" : "";
 }
 
-/// @throws cli::failure
-std::string store_report_of(cli::node_client& node) {
+std::string doubt_about(cli::node_client& node) {
   try {
-    return node.get("/nacre/admin/store");
+    return doubt_about(json_answer(node.get("/nacre/admin/store")).root());
   } catch (const cli::failure& failed) {
-    throw cli::failure("the node doesn't say whether it has a leader, so the backup may lack the "
-                       "latest changes: "
-                       + std::string(failed.what()));
+    return "the node doesn't say whether it is current (" + std::string(failed.what()) + ')';
   }
 }
 
-/// Nothing if no node with this folder listens on the port.
-std::optional<std::string> local_store_report(const cli::call& c, const local_settings& node,
-                                              const fs::path& folder) {
+std::string doubt_about(const cli::call& c, const local_settings& node, const fs::path& folder) {
   cli::server here{.address = local_address(node.values), .data_dir = folder};
-  auto running = data_folder_of(here.address);
+  if (!node.names_port)
+    read_address_file(folder, here.address);
+  // In a container, even root can't see the files of the node's process. Then only the secret in
+  // the folder shows which node answers.
   std::error_code unknown;
-  if (running.empty() ? node.names_folder : !fs::equivalent(running, folder, unknown))
-    return std::nullopt;
+  if (auto running = data_folder_of(here.address);
+      !running.empty() && !fs::equivalent(running, folder, unknown))
+    return "its node is not running";
   here.read_credential();
   cli::node_client client({here}, c.timeout());
-  try {
-    return store_report_of(client);
-  } catch (const cli::failure&) {
-    // In a container, even root can't see the files of the node's process, so only an answer
-    // shows that it runs.
-    if (running.empty())
-      return std::nullopt;
-    throw;
-  }
+  return doubt_about(client);
+}
+
+/// @param doubt from before the copy, because the node may have caught up since then
+void require_current(const store_gaps& gaps, const std::string& doubt) {
+  if (!doubt.empty() && !gaps.is_only_voter)
+    throw cli::failure(doubt + ", so the backup may lack the latest changes. Use another node");
 }
 
 /// @param origin is added to the name of the file
@@ -126,19 +122,21 @@ void report_backup(cli::call& c, const store_gaps& gaps, const std::string& orig
 
 void back_up(cli::call& c) {
   if (c.has("--server") || c.has("--context")) {
-    report_backup(c, download_backup(c));
-    return require_leader(store_report_of(c.node()));
+    auto doubt = doubt_about(c.node());
+    auto gaps = download_backup(c);
+    report_backup(c, gaps);
+    return require_current(gaps, doubt);
   }
   auto node = c.node_here();
   auto folder = source_of_backup(node);
   auto& file = c["FILE"];
   auto how = wanted_if_incomplete(c);
+  auto doubt = doubt_about(c, node, folder);
   store_gaps gaps;
   cli::run_with_progress("writing " + file, [&] { gaps = back_up_store(folder, file, how); });
   bool was_found = !node.names_folder && !node.names_port;
   report_backup(c, gaps, was_found ? ", from " + shown_folder(folder) : "");
-  if (auto report = local_store_report(c, node, folder))
-    require_leader(*report);
+  require_current(gaps, doubt);
 }
 
 void restore(cli::call& c) {
@@ -218,7 +216,8 @@ void add_store_commands(cli::command_table& table) {
   table.push_back({.subject = subject,
                    .name = "backup",
                    .help = "Writes a backup of the replicated data of a node. Without --server or "
-                           "--context, this is a node on this machine, running or not.",
+                           "--context, this is a node on this machine. The exit status is 1 if "
+                           "that is a member of a cluster, and is stopped or lacks changes.",
                    .arguments = {{"FILE", "The new file."}},
                    .options = std::move(backup_options),
                    .on = cli::machine::either,

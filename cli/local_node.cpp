@@ -18,6 +18,8 @@ namespace fs = std::filesystem;
 
 namespace {
 
+constexpr auto address_file = "http-address";
+
 std::uint32_t hex_number(std::string_view digits) {
   std::uint32_t number = 0;
   std::from_chars(digits.data(), digits.data() + digits.size(), number, 16);
@@ -86,6 +88,17 @@ http_address local_address(const options& opts) {
   auto tls = tls_settings_of(opts.http);
   tls.enabled = tls.enabled && !tls.plain_too;
   return {listens_everywhere ? "127.0.0.1" : address, opts.http.port, std::move(tls), true};
+}
+
+void write_address_file(const fs::path& folder, const http_address& node) {
+  std::ofstream(folder / address_file)
+    << node.host << ' ' << node.port << ' ' << node.tls.enabled << '\n';
+}
+
+void read_address_file(const fs::path& folder, http_address& node) {
+  auto found = node;
+  if (std::ifstream(folder / address_file) >> found.host >> found.port >> found.tls.enabled)
+    node = std::move(found);
 }
 
 fs::path data_folder_of(const http_address& node) {

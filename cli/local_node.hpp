@@ -12,6 +12,11 @@ namespace nacre {
 /// The HTTP port of a node with these options on this machine.
 http_address local_address(const options& opts);
 
+/// A node notes its HTTP port in its data folder, so that the folder is enough to ask it.
+void write_address_file(const std::filesystem::path& folder, const http_address& node);
+/// Changes nothing without such a file.
+void read_address_file(const std::filesystem::path& folder, http_address& node);
+
 /// The data folder of the node that listens on this address. Empty if there is none, or if this
 /// user may not know.
 std::filesystem::path data_folder_of(const http_address& node);

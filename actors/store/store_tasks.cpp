@@ -295,6 +295,7 @@ store_gaps write_backup(const sound_store& from, const scratch_folder& scratch,
   if (from.found.member.group().voters.empty())
     throw store_error("the node has not received the data of its cluster yet");
   auto gaps = gaps_of(from);
+  gaps.is_only_voter = from.found.member.group().voters == std::vector{from.found.identity.self};
   if (!gaps.contents.empty() && how == if_incomplete::refuse)
     return gaps;
   auto copy = scratch.path() / "copy";

@@ -30,6 +30,8 @@ struct store_gaps {
   bool lacks_history = false;
   /// Whether pages of the database are damaged. A backup or a restore takes what can be read.
   bool is_damaged = false;
+  /// For a backup: no other node can have later changes.
+  bool is_only_voter = false;
   /// The scheduled drafts that a restore has marked as failed.
   std::size_t failed_drafts = 0;
 };

@@ -10,13 +10,15 @@ namespace {
 const std::string restart_or_recover =
   "if they have their data, list and start them again. Otherwise, " + std::string(recovery_steps);
 const std::string empty_it =
-  "stop it, save its data with \"nacre backup FILE\" and its --data-dir, and start it with an "
+  "stop it, save its data with \"nacre backup FILE\" and its --data-dir (status 1 is expected), "
+  "and start it with an "
   "empty data folder. Changes that only this node has are then only in the backup";
 const std::string empty_or_recover =
   empty_it + ". If the others lack your data, recover the whole cluster from that backup";
 constexpr auto choose_data =
   "stop the nodes whose data is not needed, save it with \"nacre backup FILE\" and their "
-  "--data-dir, and start them with empty data folders. Their changes are then only in the backup";
+  "--data-dir (status 1 is expected), and start them with empty data folders. Their changes are "
+  "then only in the backup";
 constexpr auto await_leader =
   "wait. It catches up when it reaches a Raft leader, and can write to its disk";
 constexpr auto start_them =

@@ -95,8 +95,9 @@ std::string what_of(store_standing x, std::string_view members);
 
 /// How to start a new group from the data of one node.
 inline constexpr std::string_view recovery_steps =
-  "stop all nodes. On the node with the newest data, run \"nacre backup FILE\" and \"nacre restore "
-  "FILE --replace\" with its --data-dir, and start it. When it is ready, move the files store.db* "
+  "stop all nodes. On the node with the newest data, run \"nacre restore FOLDER "
+  "--replace --data-dir FOLDER\" with its data folder, and start it. When it is ready, move the "
+  "files store.db* "
   "out of the data folders of the others, and start them. Changes that only the lost nodes had are "
   "lost";
 inline constexpr std::string_view disk_remedy =
