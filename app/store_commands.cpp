@@ -228,6 +228,7 @@ void add_store_commands(cli::command_table& table) {
                            "before it replaces other data, which moves to a subfolder.",
                    .arguments = {{"FILE", "The backup."}},
                    .options = {cli::folder_options()[0],
+                               cli::local_context_option(),
                                {"--replace", "", "Replace other data without a question."},
                                {"--incomplete", "",
                                 "Restore it even if contents of configurations are missing."}},

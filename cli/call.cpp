@@ -51,7 +51,19 @@ void call::require_one_node() {
                   exit_status::wrong_usage);
 }
 
-local_settings call::node_here() const { return local_options(typed_.node, process_environment()); }
+local_settings call::node_here() const {
+  auto found = local_options(typed_.node, process_environment());
+  if (found.names_folder || found.names_port || has("--context"))
+    return found;
+  if (auto name = load_contexts(contexts_file()).current; name != local_context)
+    throw failure("the context " + printable(name)
+                    + " is in use. For the node on this machine, add --context local"
+                    + (typed_.what->on == machine::either
+                         ? ", and otherwise --context " + printable(name)
+                         : ""),
+                  exit_status::wrong_usage);
+  return found;
+}
 
 std::string call::namespace_id() const {
   auto& given = (*this)["--namespace"];

@@ -30,7 +30,8 @@ public:
   /// For commands about one node. Fails if the options name several.
   void require_one_node();
 
-  /// The node on this machine, for commands that have the options of a node.
+  /// The node on this machine, for commands that have the options of a node. Fails if the user may
+  /// mean the context in use.
   local_settings node_here() const;
 
   std::string namespace_id() const;

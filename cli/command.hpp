@@ -72,6 +72,9 @@ const std::vector<option>& common_options();
 /// The options of a node that say where its files are, for the help of commands about this machine.
 std::vector<option> folder_options();
 
+/// Lets a command about this machine run while another context is in use.
+option local_context_option();
+
 /// `folder_options()` and the port.
 std::vector<option> node_options();
 

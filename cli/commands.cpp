@@ -96,6 +96,10 @@ std::vector<option> folder_options() {
           {"--config", "FILE", "The properties file of the node. Default: that of the service."}};
 }
 
+option local_context_option() {
+  return {"--context", "NAME", "Only local. Needed while another context is in use.", {"local"}};
+}
+
 std::vector<option> node_options() {
   auto all = folder_options();
   all.insert(all.begin(), {"--port", "PORT", "The port of the node. Default: the configured one."});

@@ -176,6 +176,8 @@ void add_user_commands(command_table& table) {
   const argument user{"USER", "The name of the user."};
   const argument resource{"RESOURCE", "Such as 'public:*:*' for all of the public namespace."};
   const argument action{"ACTION", "r to read, w to write, or rw."};
+  auto options_here = node_options();
+  options_here.push_back(local_context_option());
   table.push_back({.subject = subject,
                    .name = "users list",
                    .help = "Lists the users and their roles.",
@@ -227,7 +229,7 @@ void add_user_commands(command_table& table) {
                    .help = "Sets a password through the node on this machine, without a login. "
                            "Creates the first administrator, nacos.",
                    .arguments = {user},
-                   .options = node_options(),
+                   .options = std::move(options_here),
                    .on = machine::this_one,
                    .run = change_password_here});
 }
