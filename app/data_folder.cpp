@@ -11,6 +11,7 @@
 #include "actors/store/durable_files.hpp"
 #include "actors/store/sqlite_disk.hpp"
 #include "actors/store/store_tasks.hpp"
+#include "config/config_error.hpp"
 #include "logging/logs.hpp"
 
 namespace nacre {
@@ -40,6 +41,20 @@ void require_volume(const options& opts) {
     throw store_error("the data folder is not a volume, so configurations and users would be lost "
                       "with the container. Mount a volume at "
                       + std::filesystem::absolute(opts.data_dir).string());
+}
+
+void keep_token_key(const options& opts) {
+  auto mark = opts.data_dir / "token-key-configured";
+  bool had_key = std::filesystem::exists(mark);
+  if (had_key && opts.access.token_key.empty())
+    throw config_error("this node has run with nacos.plugin.auth.nacos.token.secret.key, and would "
+                       "now accept a key that may have been replaced. Set the option again. To "
+                       "return to the key that the cluster has created, delete "
+                       + std::filesystem::absolute(mark).string());
+  if (!had_key && !opts.access.token_key.empty()) {
+    std::ofstream{mark}; // a full disk must not stop the node, and the next start tries again
+    sync_to_disk(opts.data_dir);
+  }
 }
 
 void create_data_folder(const std::filesystem::path& folder) {

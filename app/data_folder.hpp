@@ -17,4 +17,7 @@ void require_volume(const options& opts);
 /// @throws store_error if this node can't use them
 void open_store(node_context& context);
 
+/// Records that the node has a configured key for tokens. @throws config_error if it has lost it
+void keep_token_key(const options& opts);
+
 } // namespace nacre

@@ -220,6 +220,7 @@ bool node_process::start() {
       return false;
   }
   open_store(*context_);
+  keep_token_key(opts);
   const auto& found = context_->store.read_from_disk;
   first_start_.emplace(context_, !found || found->identity.group == 0, first_admin_.password());
   history_.emplace(context_->naming.history, opts.data_dir);

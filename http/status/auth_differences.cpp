@@ -73,7 +73,7 @@ void write_auth_settings(json_writer& out, const node_context& node) {
   if (opts.is_enabled())
     for (auto& key : *node.access.table.now().token_keys)
       out.string(key_fingerprint(key));
-  out.end_array().end_object();
+  out.end_array().field("hasConfiguredKey", !opts.token_key.empty()).end_object();
 }
 
 std::vector<problem> auth_differences(const std::vector<peer_answer>& statuses) {
@@ -83,7 +83,17 @@ std::vector<problem> auth_differences(const std::vector<peer_answer>& statuses) 
       found.push_back(*std::move(difference));
     auto holder =
       std::ranges::find_if(statuses, [&](auto& other) { return lacks_key_of(x, other); });
-    if (holder != statuses.end())
+    auto has_configured_key = [](auto& one) {
+      return one.json["auth"]["hasConfiguredKey"].boolean();
+    };
+    if (holder == statuses.end())
+      continue;
+    if (has_configured_key(x) == false && has_configured_key(*holder) == true)
+      found.push_back({"token-keys-differ", true, x.node,
+                       "it has no configured token key, unlike " + holder->node
+                         + ", so it accepts the key that was replaced",
+                       "set the same token key on all nodes"});
+    else
       found.push_back({"token-keys-differ", false, x.node,
                        "it rejects tokens that " + holder->node + " accepts",
                        "use the same token key and previous token key on all nodes"});

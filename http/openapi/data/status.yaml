@@ -57,6 +57,7 @@ schemas:
         console.enabled: false
         loginRequired: {client: false, admin: false, console: false}
         tokenKeys: []
+        hasConfiguredKey: false
       expiringCertificates: []
   StatusProblem:
     type: object
@@ -88,6 +89,7 @@ schemas:
       console.enabled: {type: boolean}
       loginRequired: {type: object, additionalProperties: {type: boolean}, description: By API.}
       tokenKeys: {type: array, items: {type: string}, description: Fingerprints of the keys for tokens.}
+      hasConfiguredKey: {type: boolean, description: Whether an option sets the key for tokens.}
   CloseLimit:
     type: object
     properties:
