@@ -31,13 +31,18 @@ void add_namespace(call& c) {
   auto& id = c["ID"];
   if (id == "public")
     throw failure("the namespace public always exists");
-  auto known = namespaces_in(c.node().get(list_path));
-  if (std::ranges::any_of(known, [&](auto& x) { return x.id == id; }))
-    throw failure("the namespace " + printable(id) + " exists already");
-  c.node().send("POST", change_path,
-                {{"customNamespaceId", id},
-                 {"namespaceName", c["NAME"].empty() ? id : c["NAME"]},
-                 {"namespaceDesc", c["--description"]}});
+  const auto& name = c["NAME"].empty() ? id : c["NAME"];
+  json_answer answer(c.node().get(list_path));
+  auto all = answer.root()["data"].elements();
+  auto known = std::ranges::find(all, id, [](auto& x) { return x["namespace"].text(); });
+  if (known == all.end())
+    c.node().send(
+      "POST", change_path,
+      {{"customNamespaceId", id}, {"namespaceName", name}, {"namespaceDesc", c["--description"]}});
+  else if ((*known)["namespaceShowName"].text() != name
+           || (*known)["namespaceDesc"].text() != c["--description"])
+    throw failure("the namespace " + printable(id)
+                  + " exists already, with another name or description");
   c.out << "namespace added: " << printable(id) << '\n';
 }
 

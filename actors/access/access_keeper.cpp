@@ -166,8 +166,11 @@ void access_keeper_state::change_next_password() {
   // Scripts set the same password on each run. The same hash keeps the tokens of applications
   // valid.
   auto* user = context->access.table.now().view.find(x.user);
-  bool is_same = x.what == set_password::kind::change && user
+  bool may_exist = x.what == set_password::kind::new_or_same_user;
+  bool is_same = (may_exist || x.what == set_password::kind::change) && user
                  && matches_password(x.password, user->password_hash);
+  if (is_same && may_exist) // this fails if the user has just been removed
+    x.what = set_password::kind::change;
   auto hash = is_same ? user->password_hash : hash_password(x.password);
   access::change what;
   if (x.what == set_password::kind::change)

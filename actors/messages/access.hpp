@@ -25,7 +25,7 @@ struct check_login {
 
 /// Creates a user, or changes a password. Completes `answer` when the user can log in with it.
 struct set_password {
-  enum class kind : std::uint8_t { new_user, first_admin, change };
+  enum class kind : std::uint8_t { new_user, new_or_same_user, first_admin, change };
   kind what = kind::new_user;
   std::string user;
   std::string password;

@@ -58,7 +58,9 @@ void add_user(call& c) {
   auto password = has_outside_prefix(c["USER"])
                     ? std::string()
                     : read_password("Password for " + printable(c["USER"]) + ": ", true);
-  c.node().send("POST", "/v3/auth/user", {{"username", c["USER"]}, {"password", password}});
+  if (!has_outside_prefix(c["USER"]) || !user_exists(c.node(), c["USER"]))
+    c.node().send("POST", "/v3/auth/user",
+                  {{"username", c["USER"]}, {"password", password}, {"mayExist", "true"}});
   c.out << "user added: " << printable(c["USER"]) << '\n';
   if (has_outside_prefix(c["USER"]))
     c.out << "this entry has no password: it holds permissions for company logins\n";
@@ -142,12 +144,19 @@ void allow(call& c) {
 
 void forbid(call& c) {
   auto permission = c["RESOURCE"] + ' ' + c["ACTION"];
+  std::vector<std::string> known;
   bool existed = may_exist([&] {
-    auto known = permissions_of_role(c.node(), c["USER"]);
+    known = permissions_of_role(c.node(), c["USER"]);
     return std::ranges::contains(known, permission);
   });
   c.node().send("DELETE", "/v3/auth/permission",
                 {{"role", c["USER"]}, {"resource", c["RESOURCE"]}, {"action", c["ACTION"]}});
+  for (std::string action : {"r", "w", "rw"})
+    if (action != c["ACTION"] && action.find_first_of(c["ACTION"]) != std::string::npos
+        && std::ranges::contains(known, c["RESOURCE"] + ' ' + action))
+      throw failure(printable(c["USER"]) + " still has the permission "
+                    + in_quotes(c["RESOURCE"] + ' ' + action)
+                    + ". Forbid that one, and allow what should stay");
   if (!existed)
     return warn_of_nothing_to_remove("the role " + printable(c["USER"]) + " has no permission "
                                      + in_quotes(permission) + ", see nacre users permissions");

@@ -39,8 +39,9 @@ std::optional<reply> create_user(http_call& c) {
     return change_and_answer(c, access::create_user{std::move(name), {}}, "create user ok!");
   if (has_outside_prefix(name) && c.context().options.access.has_company_login())
     refuse_password_of_outsider(c, name);
-  return save_password(c, set_password::kind::new_user, std::move(name), "password",
-                       "create user ok!");
+  using enum set_password::kind;
+  return save_password(c, c.optional("mayExist") == "true" ? new_or_same_user : new_user,
+                       std::move(name), "password", "create user ok!");
 }
 
 /// Users may change their own password, and the administrator any.

@@ -5,6 +5,7 @@ parameters:
   username.part: {type: string, example: ali, description: A part of the name.}
   username.holder: {type: string, description: "The user who loses the role. Without it, all users do."}
   password: {type: string, format: password, description: "Required, except for names of LDAP or OIDC."}
+  mayExist: {type: boolean, default: false, description: Succeeds if the user exists with this password.}
   newPassword: {type: string, format: password, example: my-new-password, description: The new password.}
   role: {type: string, example: developers, description: The name of the role.}
   role.filter: {type: string, description: Only this role.}
@@ -84,7 +85,7 @@ operations:
       POST /v1/auth: createUserAliasV1
       POST /v1/auth/users: createUserV1
       POST /v3/auth/user: createUserV3
-    parameters: [username!, password, ifVersion.unversioned]
+    parameters: [username!, password, mayExist, ifVersion.unversioned]
   - routes:
       PUT /v1/auth: changePasswordAliasV1
       PUT /v1/auth/users: changePasswordV1
