@@ -23,8 +23,19 @@ void refuse_names_as_ids(const import_set& set) {
       throw import_error("-n needs the id of the namespace " + x.name + ", which is " + id);
 }
 
-/// The copies of Nacos come last: they are what applications have now, while a project's SQL file
-/// has the contents of their first day.
+/// Either source can be the older one. A complete dump lacks only what was deleted.
+void refuse_other_copies(const import_set& initial, const import_set& copies, const options& opts) {
+  bool is_dump = initial.has_read_tables && !initial.configs.empty();
+  for (const auto& [key, copy] : copies.configs)
+    if (auto known = initial.configs.find(key);
+        copy.problem.empty()
+        && (known == initial.configs.end() ? is_dump : known->second.content != copy.content))
+      throw import_error(key.text() + " differs between " + opts.initial_import
+                         + " and the cache of Nacos in " + opts.data_dir.string()
+                         + ". Remove the first from nacre.import.initial, or delete the folders "
+                           "config-data and tenant-config-data of the cache");
+}
+
 import_set read_first_data(const options& opts, const std::string& admin_password) {
   // An earlier start had something to import, and has failed.
   if (opts.names_database && read_import_paths(opts.initial_import).empty()
@@ -43,11 +54,7 @@ import_set read_first_data(const options& opts, const std::string& admin_passwor
   }
   if (is_nacos_folder(opts.data_dir)) {
     auto copies = read_path(opts.data_dir, {});
-    for (auto& [key, copy] : copies.configs)
-      if (auto known = set.configs.find(key); known != set.configs.end()
-                                              && known->second.content != copy.content
-                                              && copy.problem.empty())
-        set.note(key.text() + " has the content of Nacos' copy, not that of nacre.import.initial");
+    refuse_other_copies(set, copies, opts);
     set.merge(std::move(copies));
   }
   refuse_names_as_ids(set);

@@ -31,10 +31,10 @@ imported_config read_copy(const config_key& key, packed_file file) {
   return x;
 }
 
-/// The files of the copies. Of two for the public namespace, the newer one counts.
-std::map<config_key, std::filesystem::path> find_copies(const std::filesystem::path& folder,
-                                                        import_set& set) {
-  std::map<config_key, std::filesystem::path> all;
+/// The files of the copies. The public namespace can have two.
+std::multimap<config_key, std::filesystem::path> find_copies(const std::filesystem::path& folder,
+                                                             import_set& set) {
+  std::multimap<config_key, std::filesystem::path> all;
   for (auto top : {public_copies, tenant_copies})
     for (auto& path :
          has_folder(folder, top) ? list_files(folder / top) : std::vector<std::string>()) {
@@ -46,15 +46,9 @@ std::map<config_key, std::filesystem::path> find_copies(const std::filesystem::p
                  + " is left out: it is not a copy of a configuration");
         continue;
       }
-      auto file = folder / top / path;
-      auto [known, is_new] = all.try_emplace(
-        {normal_namespace(parts[0]), std::string(parts[1]), std::string(parts[2])}, file);
-      if (is_new)
-        continue;
-      set.note(known->first.text() + " has two copies. The newer one counts");
-      std::error_code unknown; // reading it reports that
-      if (last_write_time(file, unknown) >= last_write_time(known->second, unknown))
-        known->second = file;
+      all.emplace(
+        config_key{normal_namespace(parts[0]), std::string(parts[1]), std::string(parts[2])},
+        folder / top / path);
     }
   return all;
 }
@@ -81,9 +75,11 @@ import_set read_nacos_folder(const std::filesystem::path& folder, std::size_t by
   import_set set;
   std::size_t bytes = 0;
   for (auto& [key, file] : find_copies(folder, set)) {
-    auto& x = set.configs[key] =
-      read_copy(key, read_file_in(folder, file.lexically_relative(folder)));
+    auto x = read_copy(key, read_file_in(folder, file.lexically_relative(folder)));
     bytes += x.content.size();
+    if (auto [known, is_new] = set.configs.try_emplace(key, x); known->second.content != x.content)
+      throw import_error(key.text() + " has different contents in " + std::string(public_copies)
+                         + " and " + std::string(tenant_copies) + ". Delete one of the two files");
     if (bytes > bytes_max)
       throw import_error("its copies have more than " + std::to_string(bytes_max) + " bytes");
   }

@@ -173,13 +173,14 @@ private:
       auto& other = known->second;
       if (is_new)
         continue;
-      bool differs = other["content"] != x["content"];
+      if (other["content"] != x["content"])
+        throw import_error(
+          x.row->line,
+          key_in_note(known->first) + " has another content than in line "
+            + std::to_string(other.row->line)
+            + ". The tenants '' and 'public' are one namespace, so delete one of the rows");
       if (x.modified() >= other.modified())
         other = x;
-      if (differs)
-        set_.note(key_in_note(known->first)
-                  + " has two rows with different contents. The newer one in line "
-                  + std::to_string(other.row->line) + " counts");
     }
     return all;
   }

@@ -5,6 +5,7 @@
 #include "import/local_files.hpp"
 #include "import/nacos_folder.hpp"
 #include "import/read_sql.hpp"
+#include "protocol/access/crypto.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/text/text.hpp"
 
@@ -74,6 +75,20 @@ std::string_view why_not_read(const std::string& path, bool has_sql) {
            : "";
 }
 
+/// The name of an SQL file and the MD5 of its content, for each configuration.
+using sql_contents = std::map<config_key, std::pair<std::string, std::string>>;
+
+/// Nothing says which of two dumps is newer, or which database is meant.
+void refuse_second_content(sql_contents& known, const std::string& file, const import_set& set) {
+  for (const auto& [key, x] : set.configs) {
+    auto md5 = hex_md5(x.content);
+    if (auto& first = known.try_emplace(key, file, md5).first->second; first.second != md5)
+      throw import_error(first.first + " and " + file + " have different contents for "
+                         + shortened(key.text(), 512)
+                         + ". Keep only one of them in the folder, or import them one by one");
+  }
+}
+
 /// SQL files and archives come first, as other files are meant to replace their contents.
 import_set read_folder(const fs::path& folder, const import_place& place) {
   auto paths = list_files(folder);
@@ -81,6 +96,13 @@ import_set read_folder(const fs::path& folder, const import_place& place) {
   bool has_sql = std::ranges::any_of(paths, [](auto& x) { return has_extension(x, ".sql"); });
   import_set set;
   sql_neighbours others;
+  sql_contents contents;
+  auto add_source = [&](const std::string& path) {
+    auto found = with_name(path, [&] { return read_source(folder / path, place, others); });
+    if (has_extension(path, ".sql"))
+      refuse_second_content(contents, path, found);
+    set.merge(std::move(found));
+  };
   std::vector<packed_file> files;
   std::size_t bytes = 0;
   for (auto& path : paths) {
@@ -89,7 +111,7 @@ import_set read_folder(const fs::path& folder, const import_place& place) {
     else if (auto why = is_export ? "" : why_not_read(path, has_sql); !why.empty())
       set.note(path + " is left out: " + std::string(why));
     else if (is_source(path) && !path.contains('/'))
-      set.merge(with_name(path, [&] { return read_source(folder / path, place, others); }));
+      add_source(path);
     else
       bytes += files.emplace_back(read_file_in(folder, path)).content.size();
     if (bytes > import_bytes_max)
