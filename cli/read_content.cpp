@@ -11,6 +11,7 @@
 
 #include "cli/failure.hpp"
 #include "config/config_error.hpp"
+#include "protocol/text/file_text.hpp"
 
 namespace nacre::cli {
 
@@ -26,6 +27,13 @@ std::string read_content(const std::string& file) {
   if (!in)
     throw failure(printable(file) + " can't be read");
   return text;
+}
+
+std::string read_text(const std::string& file) {
+  auto text = file_text(read_content(file));
+  if (!text)
+    throw failure("the content is not UTF-8 text. Save it as UTF-8 and try again");
+  return std::string(without_byte_order_mark(*text));
 }
 
 bool may_have_input() {

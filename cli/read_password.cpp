@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "config/visible_text.hpp"
+#include "protocol/text/file_text.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre::cli {
@@ -26,13 +27,11 @@ void warn_if_short(const std::string& password) {
 
 /// Removes what editors on Windows add to a line. Spaces may be a part of the password.
 std::string read_from_input() {
-  constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
   std::string password;
   std::getline(std::cin, password);
   if (is_utf16(password))
     throw std::runtime_error("the password is encoded as UTF-16; save it as UTF-8");
-  if (password.starts_with(byte_order_mark))
-    password.erase(0, byte_order_mark.size());
+  password = without_byte_order_mark(password);
   if (password.ends_with('\r'))
     password.pop_back();
   return password;

@@ -231,8 +231,7 @@ complaint read_zip_files(std::string_view bytes, std::vector<packed_file>& files
     std::string raw = name ? name : "";
     // First, because the second byte of a Chinese character can be a backslash.
     bool is_gbk = options.accepts_gbk_names && has_gbk_name(archive.get(), i, raw);
-    packed_file x{
-      normal_path(is_gbk ? from_gbk(raw).value_or(raw) : raw), {}, is_gbk && !is_gb2312(raw)};
+    packed_file x{normal_path(is_gbk ? from_gbk(raw).value_or(raw) : raw), {}, is_gbk};
     if (is_skipped(x.path))
       continue;
     if (!is_valid_utf8(x.path)) {

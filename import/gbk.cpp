@@ -33,13 +33,4 @@ std::optional<std::string> from_gbk(std::string_view text) {
   return result;
 }
 
-bool is_gb2312(std::string_view text) {
-  for (std::size_t i = 0; i + 1 < text.size(); ++i)
-    if (auto first = static_cast<unsigned char>(text[i]); first >= 0x80)
-      if ((first != 0xA1 && first != 0xA3 && (first < 0xB0 || first > 0xF7))
-          || static_cast<unsigned char>(text[++i]) < 0xA1)
-        return false;
-  return true;
-}
-
 } // namespace nacre

@@ -10,7 +10,4 @@ namespace nacre {
 /// thread.
 std::optional<std::string> from_gbk(std::string_view text);
 
-/// Whether a GBK text only has the Chinese characters and the punctuation of GB 2312.
-bool is_gb2312(std::string_view text);
-
 } // namespace nacre

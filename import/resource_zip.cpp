@@ -6,6 +6,7 @@
 #include "import/config_zip.hpp"
 #include "protocol/syntax/skill_header.hpp"
 #include "protocol/text/copy_json.hpp"
+#include "protocol/text/file_text.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/letters.hpp"
 #include "protocol/text/text.hpp"
@@ -49,10 +50,8 @@ error enter_folder_of(std::string_view main, std::vector<packed_file>& files) {
 
 /// Empty if there is no such file. Editors on Windows add a byte order mark.
 std::string_view text_of_file(const uploaded_resource& x, std::string_view path) {
-  constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
   auto found = std::ranges::find(x.files, path, &packed_file::path);
-  auto text = found == x.files.end() ? std::string_view() : found->content;
-  return text.substr(text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0);
+  return found == x.files.end() ? std::string_view() : without_byte_order_mark(found->content);
 }
 
 /// Refuses paths that clients would get with another meaning than the author's.

@@ -72,10 +72,8 @@ ai::resource resource_if_any(call& c, const named_resource& named) {
 
 /// @returns the new version
 std::string send_prompt(call& c, const named_resource& named, const ai::resource& known) {
-  constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
-  auto text = fs::is_directory(c["FILE"]) ? "" : read_content(c["FILE"]);
-  text.erase(0, text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0);
-  if (is_blank(text) || !is_valid_utf8(text))
+  auto text = fs::is_directory(c["FILE"]) ? "" : read_text(c["FILE"]);
+  if (is_blank(text))
     throw failure("a prompt needs a file with a text in UTF-8, so nothing was published");
   auto variables = c["--variables"];
   if (const auto* latest = known.latest(); latest && !c.has("--variables")) {

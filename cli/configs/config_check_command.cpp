@@ -55,7 +55,7 @@ void check_one_config(call& c) {
   auto parameters = config_of(c);
   add_publish_options(c, parameters);
   if (c.has("FILE"))
-    parameters.emplace_back("content", read_content(c["FILE"]));
+    parameters.emplace_back("content", read_text(c["FILE"]));
   syntax_report report(c);
   auto line = report.check(c["CONFIG"], parameters);
   if (!c.has("FILE") && report.checked > 0)

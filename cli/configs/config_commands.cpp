@@ -145,7 +145,7 @@ void send_content(call& c, const std::string& content) {
 
 void publish_config(call& c) {
   warn_of_missing_namespace(c);
-  auto content = read_content(c["FILE"]);
+  auto content = read_text(c["FILE"]);
   if (is_blank(content))
     throw failure("the content is empty, so nothing was published");
   try {

@@ -175,7 +175,7 @@ void submit_content(call& c) {
   if (c.has("--rollout"))
     parameters.emplace_back("action", "rollout");
   parameters.emplace_back("betaIps", c["--beta-ips"]);
-  parameters.emplace_back("content", read_content(c["FILE"]));
+  parameters.emplace_back("content", read_text(c["FILE"]));
   send_draft(c, std::move(parameters));
 }
 

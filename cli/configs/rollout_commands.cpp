@@ -107,7 +107,7 @@ rollout_plan plan_with_steps(const call& c) {
 
 void start_rollout(call& c) {
   auto plan = plan_with_steps(c);
-  auto content = read_content(c["FILE"]);
+  auto content = read_text(c["FILE"]);
   if (is_blank(content))
     throw failure("the content is empty, so nothing was changed");
   refuse_to_replace_encrypted(c);

@@ -5,6 +5,7 @@
 
 #include <yaml.h>
 
+#include "protocol/text/file_text.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -120,8 +121,7 @@ skill_header header_in(std::string_view text) {
 } // namespace
 
 std::optional<skill_header> read_skill_header(std::string_view text) {
-  constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
-  text = trim(text.substr(text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0));
+  text = trim(without_byte_order_mark(text));
   auto take_line = [&text] {
     auto line = text.substr(0, text.find('\n'));
     text.remove_prefix(std::min(line.size() + 1, text.size()));
