@@ -30,6 +30,8 @@ struct propose {
   std::string if_version{};
   /// This node has applied all changes that were acknowledged before this one.
   bool is_confirmed = false;
+  /// The outcome names the new versions, as it does with `if_version`.
+  bool names_versions = false;
 };
 
 /// Committed changes are visible to queries, up to this entry of the log.

@@ -32,7 +32,7 @@ public:
   /// A request with the next number. Only `add` uses this number up.
   replicated::request next_request() const;
   /// @param request what `next_request` returned, completed and encoded
-  /// @param names_versions see `propose::if_version`
+  /// @param names_versions see `propose::names_versions`
   void add(std::string request, ticket_ptr answer, steady_time until, bool names_versions = false);
   /// Whether `x` is one of these writes, and was added with `names_versions`.
   bool names_versions(const replicated::request& x) const;

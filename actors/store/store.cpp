@@ -236,7 +236,7 @@ void store_state::apply(const raft::entry& x, entries_committed& out) {
     applied.done.version = versions_for(state, request.what).replaced();
     if (applied.done.ok() && state.configs().last_number != last_change)
       applied.done.text = std::to_string(state.configs().last_number); // for an undo
-    if (applied.done.is_conflict())
+    if (applied.done.is_conflict() && !request.if_version.empty())
       applied.done.code = ec::version_conflict;
   }
   auto answer = writes.take_committed(request);

@@ -67,7 +67,7 @@ void store_state::on(propose& msg) {
                                           + " bytes, which is more than the limit of "
                                           + std::to_string(request_bytes_max)});
   writes.add(std::move(request), std::move(msg.answer), context->clock.steady() + request_timeout,
-             !msg.if_version.empty());
+             msg.names_versions || !msg.if_version.empty());
   work_later();
 }
 

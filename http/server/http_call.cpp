@@ -56,7 +56,8 @@ private:
   void deliver(outcome result) override {
     auto answer =
       result.code == ec::version_conflict ? conflict_reply(result.text) : rendered(result);
-    if (result.ok() && !result.version.empty())
+    constexpr std::size_t version_bytes_max = 2'048; // proxies refuse responses with long headers
+    if (result.ok() && !result.version.empty() && result.version.size() <= version_bytes_max)
       answer.more_headers.append("Nacre-Version: ").append(result.version).append("\r\n");
     if (result.ok()) // the result may be the answer of another node, which has failed
       finish_audit(audit_, answer);

@@ -211,11 +211,13 @@ reply change_number_reply(const outcome& result) {
 
 void send_publish(const http_call& c, replicated::command x, change_renderer render) {
   // Nacos' calls must not refuse a parameter that Nacos ignores.
-  bool is_forced = c.row->style == api_style::own ? read_flag(c, "force")
-                                                  : equals_ignore_case(c.optional("force"), "true");
+  bool is_own = c.row->style == api_style::own;
+  bool is_forced = is_own ? read_flag(c, "force") : equals_ignore_case(c.optional("force"), "true");
   auto warning = std::make_shared<std::string>();
   auto change = c.proposal_of(std::move(x), c.later(with_warning(warning, std::move(render))));
-  send_checked(c.env, {std::move(change), c.request.remote_ip, is_forced, std::move(warning)});
+  change.names_versions = is_own;
+  send_checked(c.env,
+               {std::move(change), c.request.remote_ip, is_forced, std::move(warning), !is_own});
 }
 
 void send_removal(const http_call& c, configs::remove x, ticket_ptr answer) {

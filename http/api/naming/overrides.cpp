@@ -7,6 +7,7 @@
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/warm_up.hpp"
 #include "actors/naming/override_json.hpp"
+#include "config/join_list.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"
@@ -209,8 +210,11 @@ std::string report(const std::vector<override_plan>& plans, const override_task&
 /// The result of a request whose changes have these results.
 outcome result_of(const std::vector<outcome>& changes, const std::string& json) {
   auto failed = std::ranges::count_if(changes, [](auto& x) { return !x.ok(); });
-  if (failed == 0)
-    return {ec::none, json};
+  if (failed == 0) {
+    outcome done{ec::none, json};
+    done.version = join_list(changes, ",", [](auto& x) { return x.version; });
+    return done;
+  }
   auto result = first_error(changes);
   if (auto all = std::ssize(changes); failed < all) {
     result.code =
@@ -241,7 +245,8 @@ void propose_plans(const override_task& x, std::vector<override_plan> plans, std
                                                            std::move(plan.changes)},
                           .by = x.by,
                           .answer = std::move(*next++),
-                          .if_version = has_condition ? plan.versions.replaced() : ""});
+                          .if_version = has_condition ? plan.versions.replaced() : "",
+                          .names_versions = true});
 }
 
 void run(const override_task& x) {
