@@ -56,14 +56,6 @@ std::string refusal_in(const std::string& body) {
   return is_login ? "unknown user or wrong password" : reason;
 }
 
-/// The refusal of a broken content names a parameter, for which commands have an option.
-std::string with_force_option(std::string reason) {
-  auto hint = reason.find(force_hint);
-  if (hint == std::string::npos)
-    return reason;
-  return reason.substr(0, hint) + ". To publish it anyway, add --force";
-}
-
 /// No login would help with a change of a mirror.
 bool is_about_login(std::string_view reason) { return !reason.contains(mirror_refusal); }
 
@@ -129,6 +121,13 @@ bool is_ready(const server& node) {
 }
 
 } // namespace
+
+std::string with_force_option(std::string reason) {
+  auto hint = reason.find(force_hint);
+  if (hint == std::string::npos)
+    return reason;
+  return reason.substr(0, hint) + ". To publish it anyway, add --force";
+}
 
 node_client::node_client(std::vector<server> nodes, std::chrono::milliseconds timeout)
   : nodes_(std::move(nodes)),

@@ -78,4 +78,7 @@ private:
   std::string name_;
 };
 
+/// The refusal of a broken content names a parameter, for which commands have an option.
+std::string with_force_option(std::string reason);
+
 } // namespace nacre::cli

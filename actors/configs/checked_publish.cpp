@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "actors/base/joined_tickets.hpp"
+#include "actors/configs/read_config.hpp"
 #include "config/visible_text.hpp"
 #include "logging/logs.hpp"
 #include "protocol/configs/config_rules.hpp"
@@ -37,6 +38,12 @@ bool has_known_content(const configs::publish& x, const config_entry* entry) {
   const auto* gray = entry->gray(x.gray);
   return is_content_of(entry->formal, x.content)
          || (gray && is_content_of(gray->version, x.content));
+}
+
+/// The version that the clients of `x` have now. Null if there is none.
+const config_version* replaced_by(const configs::publish& x, const config_entry* entry) {
+  const auto* gray = entry ? entry->gray(x.gray) : nullptr;
+  return gray ? &gray->version : entry && entry->formal ? &entry->formal : nullptr;
 }
 
 /// One request from its arrival until it is proposed or refused.
@@ -90,7 +97,9 @@ private:
     bool starts_rollout = publish().gray == rollout_name && !request_.is_forced;
     // A mistake can lie beyond a limit. Syntax that only Spring reads comes with its place.
     bool is_at_limit = found.what == unchecked.what && found.line == 0;
-    if ((is_broken && starts_rollout) || ((is_broken || is_at_limit) && may_refuse()))
+    bool breaks_it = is_broken && !request_.replaces_any && !request_.is_forced
+                     && replaces_valid_content(*node_, publish(), is_over_);
+    if (breaks_it || (is_broken && starts_rollout) || ((is_broken || is_at_limit) && may_refuse()))
       return complete(
         request_.change.answer,
         {ec::illegal_value, report(counts.refused, found, "refused").append(force_hint)});
@@ -147,6 +156,9 @@ void send_checked(const api_environment& env, checked_publish x) {
   auto& node = *env.context;
   const auto& publish = publish_in(x.change.what);
   auto entry = node.configs.table.find(publish.key);
+  bool is_guarded = !x.replaces_any && !x.is_forced;
+  if (auto why = is_guarded ? loss_of_encryption(publish, entry.get()) : ""; !why.empty())
+    return complete(x.change.answer, {ec::illegal_value, std::move(why)});
   if (!std::holds_alternative<replicated::change_review>(x.change.what)) {
     // This may be the way back from a rollout that has not arrived here yet.
     if (node.cluster && entry && publish.gray.empty() && !x.change.is_confirmed
@@ -167,7 +179,8 @@ void send_checked(const api_environment& env, checked_publish x) {
   if (!format || has_known_content(publish, entry.get()))
     return send_change(node, std::move(x.change));
   auto bytes = publish.content.size();
-  if (bytes <= checked_at_once_bytes_max)
+  const auto* old = is_guarded ? replaced_by(publish, entry.get()) : nullptr;
+  if (std::max<std::size_t>(bytes, old ? old->bytes : 0) <= checked_at_once_bytes_max)
     return syntax_gate(env.context, std::move(x), *format).check();
   auto memory = node.memory.hold_request(x.address, bytes);
   auto gate = std::make_shared<syntax_gate>(env.context, std::move(x), *format);
@@ -175,6 +188,25 @@ void send_checked(const api_environment& env, checked_publish x) {
   // All callers share one line. Earlier checks then time out first, so none makes a later one late.
   if (!memory || !env.enqueue(gate->queue(), "publishers", 0, std::move(job)).ok())
     gate->skip();
+}
+
+std::string loss_of_encryption(const configs::publish& x, const config_entry* entry) {
+  const auto* old = replaced_by(x, entry);
+  if (!old || old->encrypted_key.empty() || !x.encrypted_key.empty())
+    return {};
+  return (x.key.data_id + " is encrypted").append(loses_encryption).append(force_hint);
+}
+
+bool replaces_valid_content(const node_context& node, const configs::publish& x,
+                            const syntax::time_limit& is_over) {
+  auto entry = node.configs.table.find(x.key);
+  const auto* old = replaced_by(x, entry.get());
+  auto format = old ? format_of(x.key.data_id, old->type(), old->encrypted_key) : std::nullopt;
+  if (!format)
+    return false;
+  auto content = read_content(node, *old);
+  return !content
+         || syntax::check(format->what, *content, is_over).what != syntax::verdict::kind::broken;
 }
 
 bool refuses_broken(const node_context& node, std::string_view namespace_id) {

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "actors/api_environment.hpp"
+#include "protocol/syntax/check_syntax.hpp"
 
 /// The syntax check on the way from a request to the `change_keeper`. Any thread.
 namespace nacre {
@@ -18,11 +19,21 @@ struct checked_publish {
   bool is_forced = false;
   /// Gets the warnings for the caller before the ticket is completed. May be null.
   std::shared_ptr<std::string> warning = nullptr;
+  /// It is a call of Nacos, which replaces any content.
+  bool replaces_any = true;
 };
 
 /// Proposes the change. Refuses a broken content in a rollout, or if its namespace requires that.
 /// Long contents are checked in a queue.
 void send_checked(const api_environment& env, checked_publish x);
+
+/// The refusal of a publish that would replace an encrypted content by plain text. Empty otherwise.
+/// @param entry may be null
+std::string loss_of_encryption(const configs::publish& x, const config_entry* entry);
+
+/// Whether applications can read the content that `x` replaces. In doubt, they can.
+bool replaces_valid_content(const node_context& node, const configs::publish& x,
+                            const syntax::time_limit& is_over);
 
 /// Whether `nacre.configs.refuse-broken` names this namespace.
 bool refuses_broken(const node_context& node, std::string_view namespace_id);

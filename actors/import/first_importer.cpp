@@ -71,7 +71,8 @@ void first_importer::write() {
     if (!set_->configs.contains(entry->key))
       changes.emplace_back(
         replicated::import_config{last_.run, configs::remove{entry->key, {}, import_author, {}}});
-  for (auto& step : plan_import(*node_, *set_, {.overwrites = true, .user = import_author}))
+  for (auto& step :
+       plan_import(*node_, *set_, {.overwrites = true, .is_forced = true, .user = import_author}))
     take(step, changes);
   send(phase::writing, std::move(changes));
 }

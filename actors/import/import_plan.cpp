@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/changes/change_rules.hpp"
+#include "actors/configs/checked_publish.hpp"
 #include "actors/import/user_plan.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/configs/config_rules.hpp"
@@ -28,7 +29,7 @@ void refuse_step(import_step& step, std::string why) {
 class import_planner {
 public:
   import_planner(node_context& node, const import_terms& terms)
-    : node_(node), terms_(terms), survey_(syntax_time_limit(node)) {}
+    : node_(node), terms_(terms), is_over_(syntax_time_limit(node)), survey_(is_over_) {}
 
   import_step plan(namespace_record x) const {
     import_step step{"namespace", x.id};
@@ -121,10 +122,21 @@ private:
     }
     auto& publish = *made;
     step.reason = survey_.warning_for(publish, nullptr);
+    if (auto why = terms_.is_forced ? "" : harm_of(publish, step.reason); !why.empty())
+      return refuse_step(step, std::move(why));
     bool replaces = !replaced_md5.empty();
     if (!replaces)
       publish.only_if = configs::publish::condition::is_new;
     add_change(step, replaces, replicated::change_config{std::move(publish)});
+  }
+
+  /// Why `x` needs `force`. Empty if it doesn't. @param warning of its syntax check
+  std::string harm_of(const configs::publish& x, const std::string& warning) const {
+    if (survey_.was_broken()
+        && (refuses_broken(node_, x.key.namespace_id)
+            || replaces_valid_content(node_, x, is_over_)))
+      return warning + std::string(force_hint);
+    return loss_of_encryption(x, node_.configs.table.find(x.key).get());
   }
 
   void add_change(import_step& step, bool replaces, replicated::command what) const {
@@ -137,6 +149,7 @@ private:
 
   node_context& node_;
   const import_terms& terms_;
+  syntax::time_limit is_over_;
   syntax_survey survey_;
 };
 

@@ -15,6 +15,8 @@ namespace nacre {
 struct import_terms {
   /// Replace configurations and namespaces that differ.
   bool overwrites = false;
+  /// Accepts what a publish only accepts with `force`.
+  bool is_forced = false;
   bool may_add_namespaces = true;
   bool may_add_users = true;
   std::function<bool(const config_key&)> may_write = [](const config_key&) { return true; };

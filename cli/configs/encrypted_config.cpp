@@ -2,6 +2,7 @@
 
 #include "cli/configs/config_arguments.hpp"
 #include "config/config_error.hpp"
+#include "protocol/configs/content_format.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/wire/record_version.hpp"
 
@@ -25,9 +26,8 @@ std::string refuse_to_replace_encrypted(call& c) {
       return std::string(no_version);
     throw;
   }
-  throw failure(printable(c["CONFIG"]) + state
-                + ", and this would replace it by plain text. Use an SDK with the encryption "
-                  "plugin, or add --force");
+  throw failure(printable(c["CONFIG"]) + state + std::string(loses_encryption)
+                + ", or add --force");
 }
 
 } // namespace nacre::cli

@@ -5,6 +5,7 @@
 
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
+#include "cli/configs/config_arguments.hpp"
 #include "cli/confirm.hpp"
 #include "cli/namespaces.hpp"
 #include "cli/progress.hpp"
@@ -35,7 +36,8 @@ public:
 
   void add(const json_value& answer) {
     for (auto& x : answer["steps"].elements())
-      add(cell(x["kind"]), cell(x["name"]), cell(x["of"]), cell(x["action"]), cell(x["reason"]));
+      add(cell(x["kind"]), cell(x["name"]), cell(x["of"]), cell(x["action"]),
+          with_force_option(cell(x["reason"])));
   }
 
   std::int64_t count(const std::string& action) const {
@@ -104,6 +106,7 @@ struct import_part {
 
 std::string send_part(call& c, const import_part& x) {
   fields parameters = {{"overwrite", c.has("--overwrite") ? "true" : "false"}};
+  add_publish_options(c, parameters);
   if (x.digest.empty())
     parameters.emplace_back("preview", "true");
   else
@@ -190,6 +193,7 @@ void add_import_command(command_table& table) {
      .options = {{"--yes", "", "Don't ask."},
                  {"--overwrite", "",
                   "Replace configurations and namespaces that exist and differ."},
+                 force_option(),
                  {"--folders-are-groups", "", "The folder that contains a file is its group."}},
      .run = run_import});
 }

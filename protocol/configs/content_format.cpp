@@ -64,10 +64,12 @@ std::string syntax_message(std::string_view data_id, content_format format,
 
 std::string syntax_survey::warning_for(const configs::publish& x, const config_entry* entry) {
   auto format = format_of(x, entry);
+  was_broken_ = false;
   if (!format || has_given_up_)
     return {};
   auto found = syntax::check(format->what, x.content, is_over_);
-  has_given_up_ = found.what != syntax::verdict::kind::broken && is_over_();
+  was_broken_ = found.what == syntax::verdict::kind::broken;
+  has_given_up_ = !was_broken_ && is_over_();
   if (has_given_up_)
     return "the syntax check has run out of time here. Use nacre configs check for this "
            "configuration and the following ones";

@@ -18,6 +18,10 @@ inline constexpr std::chrono::seconds syntax_timeout{2};
 /// The end of the text with which a broken content is refused.
 inline constexpr std::string_view force_hint = ". To publish it anyway, add force=true";
 
+/// The rest of a refusal that begins with the name of an encrypted configuration.
+inline constexpr std::string_view loses_encryption =
+  ", and this would replace it by plain text. Use an SDK with the encryption plugin";
+
 struct content_format {
   syntax::format what;
   /// The data id has no known extension, so the type has decided.
@@ -41,7 +45,7 @@ std::string_view type_of_format(syntax::format x);
 std::string syntax_message(std::string_view data_id, content_format format,
                            const syntax::verdict& found);
 
-/// Checks the contents of an import or a clone, which are stored in any case. All share the time.
+/// Checks the contents of an import or a clone. All share the time.
 class syntax_survey {
 public:
   explicit syntax_survey(syntax::time_limit is_over) : is_over_(std::move(is_over)) {}
@@ -49,10 +53,13 @@ public:
   /// The `syntax_message` for `x`. Only one message says that the time is over.
   /// @param entry may be null
   std::string warning_for(const configs::publish& x, const config_entry* entry);
+  /// Whether that last content was broken.
+  bool was_broken() const { return was_broken_; }
 
 private:
   syntax::time_limit is_over_;
   bool has_given_up_ = false;
+  bool was_broken_ = false;
 };
 
 } // namespace nacre

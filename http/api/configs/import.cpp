@@ -82,6 +82,7 @@ import_terms terms_of(http_call& c) {
   bool is_admin = c.caller && c.caller->is_admin;
   return {
     .overwrites = strict_flag(c, "overwrite"),
+    .is_forced = strict_flag(c, "force"),
     .may_add_namespaces = is_admin || !access.is_enabled(),
     .may_add_users = is_admin,
     .may_write = [&c](const config_key& key) { return may_access(c, key, access_action::write); },

@@ -116,8 +116,8 @@ operations:
       Only administrators can upload an SQL file. The command `nacre import` sends JSON, which needs the permission for
       each step. The status is 200 even if steps are refused or fail. It is 409 if the plan has changed since the
       preview with this `digest`. A request that exceeds a limit of time or memory gets 400, and changes nothing.
-    parameters: [preview.configs, overwrite, digest.configs, ifVersion.digest, namespaceId.audited, tenant.audited,
-                 namespace.audited, policy.audited]
+    parameters: [preview.configs, overwrite, force.config, digest.configs, ifVersion.digest, namespaceId.audited,
+                 tenant.audited, namespace.audited, policy.audited]
     body:
       # With JSON first, the generated Java client doesn't compile.
       multipart/form-data:

@@ -43,7 +43,7 @@ parameters:
   force.config:
     type: boolean
     default: false
-    description: Accepts a content with a syntax error in a namespace that refuses those.
+    description: Accepts a content with a syntax error, or plain text in place of an encrypted content.
   srcUser.config: {type: string, description: "The author for the history, if nobody is logged in.
     `src_user` is another name for it."}
   src_user.config: {type: string, hidden: true, description: Another name for `srcUser`.}
