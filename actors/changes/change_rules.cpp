@@ -40,7 +40,20 @@ public:
     auto checked = check_release_service(x.service);
     return checked.ok() ? check_instance(x) : checked;
   }
-  outcome check(const replicated::remove_instance& x) { return check_release_service(x.service); }
+  outcome check(const replicated::remove_instance& x) {
+    auto is_it = [&](auto& one) { return !one.ephemeral && one.ip == x.ip && one.port == x.port; };
+    bool has_copy = false;
+    if (auto view = find(x.service); view && view->copies > 0)
+      view->publications.for_each([&](const publication_ptr& one) {
+        has_copy =
+          has_copy
+          || (one->lease->client.is_bridge() && std::ranges::any_of(one->instances, is_it));
+      });
+    if (has_copy)
+      return {ec::illegal_value,
+              "the bridge would copy this instance again, so delete it in Nacos first"};
+    return check_release_service(x.service);
+  }
   outcome check(const replicated::set_health&) { return {}; }
 
   // --- services ---

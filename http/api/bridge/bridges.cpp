@@ -308,7 +308,7 @@ std::optional<reply> list_all_obstacles(http_call& c) {
 std::optional<reply> take_over_services(http_call& c) {
   using enum survey_nacos::kind;
   auto link = named_link(c);
-  if (!read_flag(c, "complete"))
+  if (optional_flag(c, "complete") == false)
     return start_survey(c, take_over_anyway, std::move(link));
   // The text of this failure is the whole answer.
   auto answer = c.later([](const outcome& x) {

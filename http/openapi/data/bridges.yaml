@@ -27,8 +27,9 @@ parameters:
   removalsId.unused: {type: string, hidden: true, description: Has no effect in this call.}
   complete:
     type: boolean
-    default: false
+    default: true
     description: Changes nothing if `getBridgeVerdict` has obstacles, or if something can't be read from Nacos.
+      `false` waives all of that.
   waive: {type: string, example: clients, description: "Codes of obstacles that `complete` ignores, separated by commas."}
 
 schemas:
@@ -174,8 +175,7 @@ operations:
   - routes:
       POST /nacre/admin/bridges/instances: takeOverBridgeInstances
     description: >-
-      Finishes the move. **Without `complete`, it does so without any check.** With `complete`, a refusal has status
-      409, an `error`, and all `obstacles` that were not waived.
+      Finishes the move. A refusal has status 409, an `error`, and all `obstacles` that were not waived.
     parameters: [name!, complete, waive, username.admin, password.compares, node, removalsId.unused]
     returns: {$ref: BridgeTakeOver}
   - routes:
