@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocol/ai/resource.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/text/text.hpp"
 
@@ -33,6 +34,9 @@ std::string_view fixed_begin(std::string_view item) {
 }
 
 bool watch_pattern::matches(const service_key_view& key) const {
+  // These groups need a permission of their own, which is only checked for a group without `*`.
+  if (kind == watch_kind::configs && key.group != group && ai::is_resource_group(key.group))
+    return false;
   return key.namespace_id == namespace_id && matches_item(group, key.group)
          && matches_item(name, key.name);
 }
