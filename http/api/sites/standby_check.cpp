@@ -61,6 +61,7 @@ public:
   bool check_this_node(const std::vector<outcome>& answers) {
     check_copies();
     check_clusters();
+    check_persistent_instances();
     check_answers(answers);
     return is_ready_;
   }
@@ -161,6 +162,18 @@ private:
     }
     find_any("clusters", "cluster names differ, so callers that name one can't change the site",
              "give the providers the same cluster names at both sites", differing);
+  }
+
+  /// Their applications don't register them again.
+  void check_persistent_instances() {
+    names lacking;
+    for (auto& [service, list] : node_->sites.table.lists_of(name_))
+      if (auto view = node_->naming.directory.find(service->view());
+          (!view || view->instances == 0)
+          && !std::ranges::all_of(list->instances, &instance::ephemeral))
+        lacking.insert(standby_name_of(*service));
+    find_any("persistent", "services have persistent instances only at " + name_,
+             "register instances of them here too", lacking);
   }
 
   // --- what the other site reports ---
