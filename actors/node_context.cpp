@@ -36,7 +36,7 @@ void send_change(const node_context& context, propose change) {
 std::optional<std::string> refusal_of(const node_context& context, const configs::change& x,
                                       std::string_view by) {
   if (auto* key = configs::changed_key(x))
-    if (auto why = context.sites.mirrors.get()->refusal_of(*key))
+    if (auto why = context.sites.refusal_of(*key))
       return why;
   return reviews::refusal_of(*context.configs.reviews.get(), x, by);
 }

@@ -160,8 +160,11 @@ public:
 
   outcome check(const replicated::change_release& x) {
     std::vector<outcome> all;
-    for (auto& part : x.configs)
+    for (auto& part : x.configs) {
+      if (auto why = node_.sites.refusal_of(key_of(part)))
+        return {ec::review_refused, std::move(*why)};
       all.push_back(check_publish(std::get_if<configs::publish>(&part)));
+    }
     for (auto& address : x.new_addresses)
       all.push_back(check_instance({address.service, address.what}));
     return first_error(all);
@@ -230,7 +233,7 @@ private:
   }
 
   outcome check_review(reviews::submit& x, const review_state& state) {
-    if (auto why = node_.sites.mirrors.get()->refusal_of(key_of(x.what)))
+    if (auto why = node_.sites.refusal_of(key_of(x.what)))
       return {ec::review_refused, std::move(*why)};
     if (auto checked = require_review(key_of(x.what).namespace_id, state); !checked.ok())
       return checked;
@@ -270,6 +273,8 @@ private:
   }
 
   outcome check_draft(const config_draft_ptr& x) {
+    if (auto why = x ? node_.sites.refusal_of(key_of(x->what)) : std::nullopt)
+      return {ec::review_refused, std::move(*why)};
     auto* publish = x ? std::get_if<configs::publish>(&x->what) : nullptr;
     choose_rules(publish);
     return check_publish(publish);

@@ -3,6 +3,7 @@
 #include <atomic>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "actors/base/refusal_counter.hpp"
@@ -31,11 +32,18 @@ struct mirror_status {
   bool lacks_content = false;
 };
 
+/// A site that has taken over a group whose home is still here.
+struct newer_home {
+  std::string site;
+  std::string store;
+};
+
 /// Immutable once it is shared.
 struct mirror_view {
   std::map<config_group, mirror_status> groups;
   /// By the name of the site.
   std::map<std::string, std::string, std::less<>> dubbo_problems;
+  std::map<config_group, newer_home> newer_homes;
 };
 
 /// Other sites that this one follows, or that follow it.
@@ -51,6 +59,9 @@ struct site_part {
   /// The node is starting, and waits for the lists of followed sites.
   std::atomic<bool> is_loading{false};
   refusal_counter refused_lists;
+
+  /// Why this configuration can't be changed at this site. Nothing if it can.
+  std::optional<std::string> refusal_of(const config_key& key) const;
 
   /// Null in tests without a network. Then nothing is read.
   std::shared_ptr<site_network> network;

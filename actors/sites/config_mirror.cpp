@@ -18,10 +18,13 @@ void config_mirror_state::on(const sites_changed&) {
     return !site || *site != x.second->client.site();
   };
   std::erase_if(mirrors, is_outdated);
+  std::erase_if(watches, is_outdated);
   std::erase_if(dubbo, is_outdated);
   for (auto& site : settings->followed) {
-    if (!mirrors.contains(site.name))
+    if (!mirrors.contains(site.name)) {
       mirrors[site.name] = std::make_unique<mirror_copy>(context, site, self, ++last_client);
+      watches[site.name] = std::make_unique<home_watch>(context, site, self, ++last_client);
+    }
     mirrors[site.name]->wake();
     if (site.dubbo && !dubbo.contains(site.name))
       dubbo[site.name] = std::make_unique<dubbo_copy>(context, site, self, ++last_client);
@@ -43,6 +46,10 @@ void config_mirror_state::run() {
   };
   mirror_view view;
   for (auto& [site, x] : mirrors) {
+    step(*x);
+    x->add_to(view);
+  }
+  for (auto& [site, x] : watches) {
     step(*x);
     x->add_to(view);
   }

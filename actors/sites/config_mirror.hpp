@@ -8,12 +8,13 @@
 #include "actors/node_context.hpp"
 #include "actors/runtime/actor_base.hpp"
 #include "actors/sites/dubbo_copy.hpp"
+#include "actors/sites/home_watch.hpp"
 #include "actors/sites/mirror_copy.hpp"
 
 namespace nacre {
 
-/// State of `config_mirror`: has a `mirror_copy` for each followed site, and a `dubbo_copy` for
-/// those that need one. Publishes their states.
+/// State of `config_mirror`: has a `mirror_copy` and a `home_watch` for each followed site, and a
+/// `dubbo_copy` for those that need one. Publishes their states.
 struct config_mirror_state : actor_state {
   static constexpr const char* name = "config-mirror";
   /// It compares large groups, and reads from the disk.
@@ -36,6 +37,8 @@ private:
   void pass_on(const Message& msg) {
     for (auto& [site, x] : mirrors)
       x->client.take(msg);
+    for (auto& [site, x] : watches)
+      x->client.take(msg);
     for (auto& [site, x] : dubbo)
       x->client.take(msg);
     run();
@@ -46,6 +49,7 @@ private:
   node_context_ptr context;
   // By the name of the site:
   std::map<std::string, std::unique_ptr<mirror_copy>> mirrors;
+  std::map<std::string, std::unique_ptr<home_watch>> watches;
   std::map<std::string, std::unique_ptr<dubbo_copy>> dubbo;
   std::uint64_t last_client = 0;
   alarm timer;

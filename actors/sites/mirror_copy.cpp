@@ -5,6 +5,7 @@
 #include "actors/sites/feed_page.hpp"
 #include "config/visible_text.hpp"
 #include "logging/logs.hpp"
+#include "protocol/sites/copied_change.hpp"
 #include "protocol/sites/mirror_step.hpp"
 #include "protocol/sites/move_evidence.hpp"
 #include "protocol/sites/rules.hpp"
@@ -301,12 +302,14 @@ void mirror_copy::ask_for_versions(const config_group& group) {
     if (!state.to_copy.empty())
       turns_.push_back(group);
   };
-  client.get(versions_target(group, data_ids),
-             [=, this](const json_value& x) { return take_versions(group, count, x); });
+  auto latest = latest_copy(*find(group), entries_of(node_->configs.table, group));
+  client.get(
+    versions_target(group, data_ids) + "&change=" + std::to_string(latest.number),
+    [=, this](const json_value& x) { return take_versions(group, count, latest.hash, x); });
 }
 
 std::string mirror_copy::take_versions(const config_group& group, std::size_t asked,
-                                       const json_value& answer) {
+                                       const std::string& copied_hash, const json_value& answer) {
   auto& state = groups_.at(group);
   auto versions = answer["versions"].elements();
   for (std::size_t i = 0; i < versions.size(); ++i)
@@ -325,6 +328,8 @@ std::string mirror_copy::take_versions(const config_group& group, std::size_t as
     return {};
   }
   replicated::copy_configs copies{group, known.counter, {}, last_change.value_or(0)};
+  if (auto hash = answer["changeHash"].string(); hash && hash != copied_hash)
+    copies.home_change = 0; // like any number that has fallen, this stops the mirror
   for (auto& x : versions) {
     if (auto part = change_for(state, group.key(state.to_copy.front()), x))
       copies.configs.push_back(*std::move(part));
@@ -373,7 +378,8 @@ std::optional<proposal> mirror_copy::change_for(group_state& state, const config
     return std::nullopt;
   }
   auto& publish = *read;
-  publish.ip = source;
+  auto number = parse_int64(version["change"].text()).value_or(0);
+  publish.ip = source_of_copy(*find({key.namespace_id, key.group}), std::to_string(number));
   return std::move(publish);
 }
 

@@ -73,7 +73,9 @@ private:
   void note_stop(const config_group& group, const std::string& why);
 
   void ask_for_versions(const config_group& group);
-  std::string take_versions(const config_group& group, std::size_t asked, const json_value& answer);
+  /// @param copied_hash that of the `latest_copy`
+  std::string take_versions(const config_group& group, std::size_t asked,
+                            const std::string& copied_hash, const json_value& answer);
   /// Nothing if the version is already here, or is refused.
   std::optional<proposal> change_for(group_state& state, const config_key& key,
                                      const json_value& version) const;

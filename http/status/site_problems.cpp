@@ -62,7 +62,7 @@ void check_mirrors(std::vector<problem>& all, const node_context& node, const st
   auto homes = node.sites.mirrors.get();
   auto copies = node.sites.copies.get();
   // The number of groups, by site:
-  std::map<std::string, std::size_t> replaced, stale, loading, disputed;
+  std::map<std::string, std::size_t> replaced, stale, loading, disputed, taken;
   for (auto& [group, x] : homes->mirrors) {
     if (auto status = copies->groups.find(group);
         status != copies->groups.end() && status->second.has_other_store)
@@ -74,6 +74,17 @@ void check_mirrors(std::vector<problem>& all, const node_context& node, const st
   }
   for (auto& [group, site] : homes->former_homes)
     ++disputed[site];
+  for (const auto& [group, x] : copies->newer_homes)
+    ++taken[x.site];
+  for (auto& [site, count] : taken)
+    all.push_back(
+      {"site-home-taken", true, self,
+       "the site " + site + " has taken over " + groups_text(count) + ", such as "
+         + std::ranges::find(copies->newer_homes, site, [](auto& x) { return x.second.site; })
+             ->first.text()
+         + ", so this site serves old contents and refuses changes",
+       "run nacre sites home " + site
+         + " -n NAMESPACE -g GROUP. To keep both homes on purpose, write here instead of " + site});
   for (auto& [site, count] : replaced)
     all.push_back({"site-store-changed", true, self,
                    "the site " + site

@@ -127,6 +127,7 @@ void write_version(json_writer& out, std::string_view data_id, const config_vers
   out.begin_object().field("dataId", data_id).field("exists", content != nullptr);
   if (content) {
     out.field("hash", version_hash(version))
+      .field("change", std::to_string(version.number))
       .field("contentBase64", padded_base64(*content))
       .field("encryptedDataKey", as_utf8(version.encrypted_key))
       .field("user", as_utf8(version.user))

@@ -98,6 +98,16 @@ const mirror* mirror_state::find(const config_group& x) const {
   return i == mirrors.end() ? nullptr : &i->second;
 }
 
+bool mirror_state::may_be_taken_over(const config_group& x, const std::string& site) const {
+  auto was_there = [&](const config_group& group) {
+    auto found = former_homes.find(group);
+    return found != former_homes.end() && found->second == site;
+  };
+  // Providers could not start if their groups were read-only.
+  return !setting_of(x) && !was_there(x) && !was_there(x.whole_namespace())
+         && !is_written_by_providers(x.group);
+}
+
 std::optional<std::string> mirror_state::refusal_of(const config_key& key) const {
   if (mirrors.empty() || !sites::holds(sites::rule::refuse_writes_to_mirrors))
     return std::nullopt;

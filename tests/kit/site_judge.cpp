@@ -236,8 +236,9 @@ void site_judge::check_new_version(std::size_t i, const config_entry& x, bool st
   auto& before = seen_[i].configs[x.key.data_id];
   if (before.number == x.formal.number)
     return;
-  auto at_home = committed_.find(x.formal.ip + x.key.data_id + x.formal.md5);
-  seen_config now{x.formal.number, at_home == committed_.end() ? 0 : at_home->second, x.formal.ip};
+  auto source = x.formal.ip.substr(0, x.formal.ip.find(" #"));
+  auto at_home = committed_.find(source + x.key.data_id + x.formal.md5);
+  seen_config now{x.formal.number, at_home == committed_.end() ? 0 : at_home->second, source};
   now.key = x.key;
   auto homes = world_.nodes[i].context->sites.mirrors.get();
   if (auto* known = homes->find({x.key.namespace_id, x.key.group}))

@@ -9,6 +9,7 @@
 #include "http/server/observe_caller.hpp"
 #include "net/gzip.hpp"
 #include "protocol/sites/config_feed.hpp"
+#include "protocol/sites/copied_change.hpp"
 #include "protocol/sites/move_evidence.hpp"
 #include "protocol/sites/standby_users.hpp"
 #include "protocol/text/text.hpp"
@@ -175,9 +176,12 @@ std::optional<reply> feed_versions(http_call& c) {
     else
       return own_error(503, "it is loading configurations from another node");
   }
+  out.end_array();
+  if (auto number = parse_int64(c.optional("change")).value_or(0); number > 0)
+    if (auto event = visible_history(node).event(static_cast<std::uint64_t>(number)))
+      out.field("changeHash", change_hash(event->key, event->after));
   // The home may have moved while the contents were read.
-  out.end_array()
-    .field("store", store_id(node))
+  out.field("store", store_id(node))
     .field("lastChange", std::to_string(node.configs.last_change))
     .field("isHome", was_home && is_home_of(node, group));
   return feed_reply(c, out.end_object().take());

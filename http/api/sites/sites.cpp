@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "actors/base/joined_tickets.hpp"
+#include "actors/changes/change_series.hpp"
 #include "actors/sites/feed_page.hpp"
 #include "config/network_list.hpp"
 #include "http/api/admin_call.hpp"
@@ -282,6 +283,20 @@ std::optional<reply> show_home_preview(http_call& c) {
   return std::nullopt;
 }
 
+/// Keeps a group here although another site has taken it over. Leaving for that site and returning
+/// at once records this decision, and copies nothing.
+std::optional<reply> keep_second_home(http_call& c, const config_group& group,
+                                      const newer_home& other) {
+  std::vector<replicated::command> both;
+  both.emplace_back(
+    replicated::change_sites{sites::set_home{{group, other.site, other.store}, true}});
+  both.emplace_back(replicated::change_sites{sites::set_home{{group, std::string(this_site)}}});
+  send_series(
+    c.env.context, c.asked_by(), std::move(both),
+    [answer = later_site_answer(c)](auto& results) { complete(answer, first_error(results)); });
+  return std::nullopt;
+}
+
 std::optional<reply> move_home(http_call& c) {
   if (c.optional("home").empty())
     refuse_parameter("home must be the name of a site, or here");
@@ -289,6 +304,10 @@ std::optional<reply> move_home(http_call& c) {
                     limited_text(c, "digest", 64)};
   if (x.home != this_site && x.store.empty())
     refuse_parameter("store is required. Take it from /nacre/admin/sites/home/preview");
+  auto copies = c.context().sites.copies.get();
+  for (const auto& [group, other] : copies->newer_homes)
+    if (x.home == this_site && (group == x.group || group.whole_namespace() == x.group))
+      return keep_second_home(c, x.group, other);
   sites::set_home change{std::move(x), read_flag(c, "keepsChanges")};
   if (auto seen_at = parse_int64(c.optional("seenAt")))
     change.seen_at = static_cast<std::uint64_t>(*seen_at);

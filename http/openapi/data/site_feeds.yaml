@@ -9,6 +9,7 @@ parameters:
     items: {type: string}
     description: "Each as `namespace/group/digest`, and for a move also `/store`. Only groups that differ are listed."
   dataId: {type: array, items: {type: string}, description: The names of the configurations.}
+  change: {type: integer, format: int64, description: The number of a change whose hash the answer should have.}
   skipMissing:
     type: boolean
     default: false
@@ -163,12 +164,14 @@ schemas:
               description: Only with `skipMissing`, if the node lacks the content. The other fields are then absent.
             exists: {type: boolean, description: "If it is false, the following fields are absent."}
             hash: {type: string, description: "Covers the content, the encrypted key and the details."}
+            change: {type: string, description: The number of the change that has stored the content.}
             contentBase64: {type: string}
             encryptedDataKey: {type: string}
             user: {type: string}
             details: {type: object, additionalProperties: {type: string}}
       store: {type: string, description: The ID of this site's data.}
       lastChange: {type: string, description: The number of the last change of a configuration.}
+      changeHash: {type: string, description: Identifies the requested `change`. Absent if the history lacks it.}
       isHome: {type: boolean}
     example:
       {versions: [{dataId: app.yaml, exists: true, hash: "64ffebf7bf0dd4a2ea09441207963897",
@@ -190,5 +193,5 @@ operations:
     returns: {$ref: ConfigFeed}
   - routes:
       GET /nacre/sites/configs/versions: getConfigVersionFeed
-    parameters: [namespaceId, groupName, dataId, skipMissing, consistency]
+    parameters: [namespaceId, groupName, dataId, change, skipMissing, consistency]
     returns: {$ref: ConfigVersionFeed}
