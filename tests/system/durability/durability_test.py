@@ -12,6 +12,7 @@ from tests.system.durability import (
     members,
     pages,
     pauses,
+    slow_links,
     speed,
     verdicts,
     voters,
@@ -23,12 +24,13 @@ AT_A_TIME = 4
 
 def add_options(parser):
     parser.add_argument("--full", action="store_true",
-                        help="also measure how fast new nodes get contents, and run one case at a time")
+                        help="also measure how fast new nodes get contents, try slow links at all rates, "
+                             "and run one case at a time")
     add_names(parser)
 
 
 def test(run):
-    modules = [contents, pages, voters, groups, members, pauses, history, history_copies, verdicts, alone]
+    modules = [contents, pages, voters, groups, members, pauses, history, history_copies, verdicts, alone, slow_links]
     modules += [speed] if run.options.full else []
     run_on_sites(run, cases_of(*modules, names=run.options.names), 1 if run.options.full else AT_A_TIME)
 

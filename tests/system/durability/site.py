@@ -131,8 +131,8 @@ class Machine(Node):
         except (OSError, subprocess.CalledProcessError) as error:
             raise Unavailable(f"no slow links: {error}") from error
 
-    def send_slowly(self, rate="8mbit"):
-        self.shape("add", "dev", "eth0", "root", "tbf", "rate", rate, "burst", "64kb", "latency", "50ms")
+    def send_slowly(self, rate="8mbit", burst="64kb", latency="50ms"):
+        self.shape("add", "dev", "eth0", "root", "tbf", "rate", rate, "burst", burst, "latency", latency)
 
     def send_fast(self):
         self.shape("delete", "dev", "eth0", "root")
