@@ -58,6 +58,17 @@ bool cluster_context::is_lost(cluster_peer& to, steady_time asked, milliseconds 
          && (!to.open() || now - to.heard.load() >= timeout || has_answered(to, asked, now));
 }
 
+void cluster_context::note_batch(std::size_t bytes, steady_time now) {
+  constexpr std::size_t long_bytes = std::size_t{64} * 1024;
+  if (bytes >= long_bytes)
+    long_batch_at_ = now;
+}
+
+bool cluster_context::has_backlog(steady_time now) const {
+  constexpr milliseconds batch_gap_max{3'000}; // on a slow link
+  return now - long_batch_at_.load() < batch_gap_max;
+}
+
 void cluster_context::assume_level(wire_level level) {
   auto before = assumed_level_.load();
   while (before < level && !assumed_level_.compare_exchange_weak(before, level)) {

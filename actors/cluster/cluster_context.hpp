@@ -74,6 +74,11 @@ struct cluster_context {
   /// slow.
   bool is_lost(cluster_peer& to, steady_time asked, milliseconds timeout, steady_time now) const;
 
+  /// Call this for each `record_batch` that is sent or received. Changes queue up if it is long.
+  void note_batch(std::size_t bytes, steady_time now);
+  /// Whether many changes are on their way between nodes.
+  bool has_backlog(steady_time now) const;
+
   /// Describes an incarnation of a node. Its connections share the object.
   connection_owner_ptr owner(const std::string& node, std::int64_t incarnation);
 
@@ -81,6 +86,7 @@ private:
   void send_marker(cluster_peer& to, steady_time now) const;
 
   std::atomic<wire_level> assumed_level_{baseline_level};
+  std::atomic<steady_time> long_batch_at_{never};
   std::mutex owners_lock_;
   std::map<std::string, connection_owner_ptr> owners_;
 };

@@ -72,8 +72,6 @@ public:
   delivery_check deliveries;
   /// When its last frame arrived.
   std::atomic<steady_time> heard{never};
-  /// More changes are due than the last batch could take.
-  std::atomic<bool> has_backlog{false};
   /// The address at which this node has last reached it. Empty before that.
   cell<std::string> ip;
   /// Its last report. Null if there was none.

@@ -340,6 +340,8 @@ void distro_peer_state::on(const peer_frame& msg) {
     if (is_new || now - heard_reported >= heard_interval)
       note_heard(std::nullopt);
     dial_early();
+    if (std::holds_alternative<record_batch>(frame.message))
+      context->cluster->note_batch(msg.bytes.size(), now);
     std::visit([this](auto& x) { on_peer(x); }, frame.message);
   } catch (const unreadable_frame& bad) {
     if (counters.frames_unreadable++ == 0)

@@ -56,7 +56,6 @@ void distro_sync_state::start(node_context_ptr ctx, cluster_peer_ptr other) {
   tasks.emplace(opts.sync_window, opts.sync_tasks_max);
   // If the previous actor failed, `distro_verify` will find the changes that it had not sent.
   peer->counters.pending = 0;
-  peer->has_backlog = false;
 }
 
 void distro_sync_state::on(const client_changed& msg) {
@@ -102,7 +101,8 @@ void distro_sync_state::send_batch(steady_time now) {
   message.records.reserve(std::min(tasks->pending(), batch_max));
   task_list taken;
   std::vector<changed_record> included;
-  for (std::size_t bytes = 0; taken.size() < batch_max && bytes < batch_bytes_max;) {
+  std::size_t bytes = 0;
+  while (taken.size() < batch_max && bytes < batch_bytes_max) {
     auto due = tasks->take_due(now, 1);
     if (due.empty())
       break;
@@ -122,7 +122,7 @@ void distro_sync_state::send_batch(steady_time now) {
     }
     taken.push_back(std::move(due.front()));
   }
-  peer->has_backlog = tasks->next_due().value_or(steady_time::max()) <= now;
+  cluster.note_batch(bytes, now);
   if (taken.empty())
     return;
   peer->counters.records_sent += message.records.size();
@@ -158,7 +158,6 @@ void distro_sync_state::on(const link_state& msg) {
   if (!msg.open) {
     auto& opts = context->options.cluster;
     tasks.emplace(opts.sync_window, opts.sync_tasks_max);
-    peer->has_backlog = false;
   }
   send_due(context->clock.steady());
 }

@@ -31,7 +31,8 @@ void distro_verify_state::start(node_context_ptr ctx, cluster_peer_ptr other) {
 
 void distro_verify_state::on(const caf::tick_atom&) {
   self->delayed_send(self, context->options.cluster.verify_interval, caf::tick_atom_v);
-  send_digests();
+  if (!context->cluster->has_backlog(context->clock.steady())) // it would find what is on its way
+    send_digests();
 }
 
 void distro_verify_state::on(const link_state& msg) {
@@ -43,7 +44,7 @@ void distro_verify_state::on(const link_state& msg) {
 
 void distro_verify_state::send_digests() {
   auto& cluster = *context->cluster;
-  if (!peer->open() || !cluster.now()->own().loaded || peer->has_backlog)
+  if (!peer->open() || !cluster.now()->own().loaded)
     return;
   if (cluster.send(*peer, verify_request{cluster.replicas.digests()}))
     ++peer->counters.verifies;
@@ -80,8 +81,6 @@ void distro_verify_state::on(const timer_fired& msg) {
 void distro_verify_state::send_listing() {
   auto& cluster = *context->cluster;
   auto now = context->clock.steady();
-  if (peer->has_backlog) // it would only find what is on its way
-    to_list.clear();
   if (!to_list.empty() && cluster.has_arrived(*peer, long_listing_sent, now)) {
     verify_listing listing;
     for (std::size_t bytes = 0; !to_list.empty() && bytes < listing_bytes_max;
