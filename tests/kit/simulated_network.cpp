@@ -218,7 +218,8 @@ void simulated_network::launch(const cable_ptr& x, std::string frame, bool back,
     if (x->closed || !passes(*x, back))
       return;
     auto& meter = x->lanes.at(back).meter;
-    if (!is_copy)
+    bool keeps_order = now.kbit_per_s > 0 || now.delay_min_ms == now.delay_max_ms; // as TCP does
+    if (!is_copy && keeps_order)
       meter.add(frame);
     if (auto found = meter.excess(); !found.empty())
       excess_ = (back ? x->to + " to " + x->from : x->from + " to " + x->to) + ": " + found;
