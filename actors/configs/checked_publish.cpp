@@ -197,7 +197,7 @@ std::string loss_of_encryption(const configs::publish& x, const config_entry* en
   return (x.key.data_id + " is encrypted").append(loses_encryption).append(force_hint);
 }
 
-bool replaces_valid_content(const node_context& node, const configs::publish& x,
+bool replaces_valid_content(node_context& node, const configs::publish& x,
                             const syntax::time_limit& is_over) {
   auto entry = node.configs.table.find(x.key);
   const auto* old = replaced_by(x, entry.get());

@@ -32,7 +32,7 @@ void send_checked(const api_environment& env, checked_publish x);
 std::string loss_of_encryption(const configs::publish& x, const config_entry* entry);
 
 /// Whether applications can read the content that `x` replaces. In doubt, they can.
-bool replaces_valid_content(const node_context& node, const configs::publish& x,
+bool replaces_valid_content(node_context& node, const configs::publish& x,
                             const syntax::time_limit& is_over);
 
 /// Whether `nacre.configs.refuse-broken` names this namespace.
