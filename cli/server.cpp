@@ -1,15 +1,18 @@
 #include "cli/server.hpp"
 
 #include <algorithm>
+#include <iostream>
 #include <utility>
 
 #include "cli/failure.hpp"
 #include "cli/local_node.hpp"
+#include "config/base64.hpp"
 #include "config/config_error.hpp"
 #include "config/join_list.hpp"
 #include "config/local_options.hpp"
 #include "config/network_list.hpp"
 #include "config/url_parts.hpp"
+#include "net/member_lookup.hpp"
 #include "net/own_address.hpp"
 #include "protocol/text/text.hpp"
 
@@ -34,6 +37,19 @@ std::optional<std::uint16_t> port_in(const std::string& text) {
   return is_port ? std::optional(static_cast<std::uint16_t>(*number)) : std::nullopt;
 }
 
+/// Serves a node that still runs 0.3.0, which accepts more keys. `restart-service` looks for this
+/// text.
+void warn_of_public_key(const options& opts) {
+  const auto& access = opts.access;
+  bool is_member = opts.mode == node_mode::cluster
+                   || read_configured_members(opts.cluster, opts.http.port).members.size() > 1;
+  if ((access.is_enabled()
+       && (is_public_token_key(access.token_key) || is_public_token_key(access.previous_token_key)))
+      || (is_member && has_public_identity(opts.cluster)))
+    std::cerr << "warning: the next start of this node will fail, because its key for tokens is "
+                 "published\n";
+}
+
 /// The node on this machine.
 /// @param port instead of the configured one
 server local_server(std::optional<std::uint16_t> port) {
@@ -42,6 +58,7 @@ server local_server(std::optional<std::uint16_t> port) {
     found.choose_port(*port);
   if (!found.problem.empty() && found.denied.empty() && !found.names_port)
     throw failure(found.problem + ". To ask a node anyway, use --server");
+  warn_of_public_key(found.values);
   auto address = local_address(found.values);
   auto doubt = listens_as(found.user, address) ? "" : found.doubt();
   server result{.address = std::move(address),

@@ -1,6 +1,10 @@
 #include "config/base64.hpp"
 
 #include <algorithm>
+
+#include "config/visible_text.hpp"
+
+#include <algorithm>
 #include <array>
 #include <cstdint>
 
@@ -45,6 +49,14 @@ std::optional<std::string> from_base64(std::string_view encoded) {
     }
   }
   return bytes;
+}
+
+bool is_public_token_key(std::string_view text) {
+  auto is_known = [](std::string_view key) {
+    return key.starts_with("SecretKey012345678")
+           || std::ranges::contains(public_token_keys, trimmed(key));
+  };
+  return is_known(text) || is_known(from_base64(text).value_or(""));
 }
 
 std::optional<std::string> decode_token_key(std::string_view base64) {

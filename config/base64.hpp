@@ -16,11 +16,15 @@ std::optional<std::string> from_base64(std::string_view encoded);
 /// The shortest key for tokens that Nacos accepts, in bytes.
 inline constexpr std::size_t token_key_bytes_min = 32;
 
-/// Nacos' documentation and its old releases contain these keys, so everyone knows them.
+/// Nacos' documentation, manifests and old releases contain these keys, plain or in Base64.
 inline constexpr std::string_view public_token_keys[] = {
   "SecretKey012345678901234567890123456789012345678901234567890123456789",
-  "VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg=",
+  "ThisIsMyCustomSecretKey012345678",
+  "ThisIsCustomSecretKey0InItsVerySafe",
 };
+
+/// Whether everyone knows this key. Guides also have the first one in other lengths.
+bool is_public_token_key(std::string_view text);
 
 /// Decodes a key for tokens as Nacos' settings contain it. Returns nothing if it is invalid or too
 /// short.

@@ -12,6 +12,7 @@
 #include "actors/open_bridge.hpp"
 #include "config/base64.hpp"
 #include "config/join_list.hpp"
+#include "protocol/access/crypto.hpp"
 #include "protocol/access/token.hpp"
 #include "protocol/ai/nacos_files.hpp"
 #include "protocol/bridge/refusals.hpp"
@@ -35,7 +36,8 @@ bool is_signed_with(const std::string& token, const std::vector<std::string>& ke
 bool has_public_key(const std::string& token) {
   std::vector<std::string> keys;
   for (auto text : public_token_keys)
-    keys.insert(keys.end(), {std::string(text), decode_token_key(text).value_or("")});
+    keys.insert(keys.end(),
+                {std::string(text), padded_base64(text), decode_token_key(text).value_or("")});
   return is_signed_with(token, keys);
 }
 
