@@ -159,6 +159,9 @@ reply refuse_access(http_call& c, const api_call& found, const authenticated& wh
       && !node.options.access.enabled)
     text += " Although authentication is off, this call needs an administrator. Log in, or use "
             "sudo on the node's machine. To create one there: sudo nacre password nacos";
+  else if (!who.user && !node.access.table.now().view.has_admin()
+           && !node.options.access.has_company_login())
+    text += " There is no administrator yet. To create one, run nacre password nacos on the node";
   return container_error(403, text, c.request.uri);
 }
 
