@@ -18,7 +18,8 @@ namespace nacre {
 
 namespace {
 
-/// The device alone is not enough: a folder of the host can be mounted from the same one.
+/// The device and the id of the mount of a folder. The device alone is
+/// not enough: a folder of the host can be mounted from the same one.
 std::optional<std::pair<dev_t, std::string>> mount_of(const std::filesystem::path& folder) {
   struct stat about{};
   int descriptor =
@@ -30,17 +31,31 @@ std::optional<std::pair<dev_t, std::string>> mount_of(const std::filesystem::pat
   while (std::getline(details, line) && !line.starts_with("mnt_id:"))
     line.clear();
   close(descriptor);
-  return std::pair(about.st_dev, line);
+  return std::pair(about.st_dev, line.substr(line.find('\t') + 1));
+}
+
+/// The data folder may not exist yet.
+std::filesystem::path existing_part(const std::filesystem::path& folder) {
+  auto part = std::filesystem::absolute(folder);
+  for (std::error_code hidden; !exists(part, hidden) && part.has_relative_path();)
+    part = part.parent_path();
+  return part;
 }
 
 } // namespace
 
-void require_volume(const options& opts) {
+bool is_in_container_layer(const options& opts) {
   auto layer = mount_of(opts.container_layer);
-  if (layer && layer == mount_of(opts.data_dir))
-    throw store_error("the data folder is not a volume, so configurations and users would be lost "
-                      "with the container. Mount a volume at "
-                      + std::filesystem::absolute(opts.data_dir).string());
+  return layer && layer == mount_of(existing_part(opts.data_dir));
+}
+
+bool is_on_empty_dir(const std::filesystem::path& folder) {
+  auto mount = mount_of(existing_part(folder));
+  std::ifstream mounts("/proc/self/mountinfo");
+  for (std::string line; mount && std::getline(mounts, line);)
+    if (line.starts_with(mount->second + ' '))
+      return line.contains("/kubernetes.io~empty-dir/");
+  return false;
 }
 
 void keep_token_key(const options& opts) {
@@ -61,8 +76,7 @@ void create_data_folder(const std::filesystem::path& folder) {
   namespace fs = std::filesystem;
   umask(0077);
   create_folders(folder);
-  constexpr auto others = fs::perms::group_all | fs::perms::others_all;
-  if ((fs::status(folder).permissions() & others) != fs::perms::none)
+  if ((fs::status(folder).permissions() & fs::perms::others_all) != fs::perms::none)
     logs::store.info( // no warning, as Docker creates its volumes like this
       "data-folder-readable-by-others {}: other users can list its files, but can't read "
       "those that the node writes. To prevent this, run chmod 700 on it",

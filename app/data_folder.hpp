@@ -10,8 +10,11 @@ namespace nacre {
 /// the process creates later. An existing folder keeps its permissions, as it may be shared.
 void create_data_folder(const std::filesystem::path& folder);
 
-/// @throws store_error if the data folder is on the same mount as `options::container_layer`
-void require_volume(const options& opts);
+/// Whether the data folder is on the same mount as `options::container_layer`.
+bool is_in_container_layer(const options& opts);
+
+/// Whether the folder is on a volume of Kubernetes that ends with its pod.
+bool is_on_empty_dir(const std::filesystem::path& folder);
 
 /// Opens the store in the data folder and loads its contents into `context`.
 /// @throws store_error if this node can't use them

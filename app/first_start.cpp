@@ -1,6 +1,7 @@
 #include "app/first_start.hpp"
 
 #include "actors/store/durable_files.hpp"
+#include "app/start_obstacles.hpp"
 #include "config/config_error.hpp"
 #include "config/nacos_database.hpp"
 #include "config/secret_file.hpp"
@@ -38,11 +39,10 @@ void refuse_other_copies(const import_set& initial, const import_set& copies, co
 
 import_set read_first_data(const options& opts, const std::string& admin_password) {
   // An earlier start had something to import, and has failed.
-  if (opts.names_database && read_import_paths(opts.initial_import).empty()
-      && !is_nacos_folder(opts.data_dir))
+  if (lacks_dump(opts))
     throw import_error("the settings name a database of Nacos, and there is nothing to import. To "
                        "change that, "
-                       + std::string(remedy_for_database));
+                       + remedy_for_database(opts.database_settings));
   import_set set;
   for (auto& x : read_import_paths(opts.initial_import)) {
     auto found = read_path(x.path, x.place);
@@ -77,11 +77,13 @@ first_start::first_start(node_context_ptr node, bool is_new, const std::string& 
   node_->has_nacos_folder = is_nacos_folder(opts.data_dir);
   bool has_sources = !read_import_paths(opts.initial_import).empty() || node_->has_nacos_folder;
   // An empty group would answer "does not exist" for the configurations in the database.
-  node_->store.only_joins = is_new && !has_sources && opts.names_database;
+  node_->store.only_joins = is_new && lacks_dump(opts);
   if (node_->store.only_joins && !node_->cluster)
-    throw config_error("the settings name a database of Nacos, which nacre doesn't read, and this "
-                       "node has no data. To change that, "
-                       + std::string(remedy_for_database));
+    throw config_error(database_obstacle(opts));
+  if (node_->store.only_joins)
+    logs::store.warn("store-only-joins: the settings name a database of Nacos, so this node forms "
+                     "no new cluster. For a new one, {}",
+                     remedy_for_database(opts.database_settings));
   if (is_new && has_sources) {
     write_secret_file(mark_,
                       "This store was created for an import. The store says whether it is done.\n");

@@ -7,14 +7,15 @@
 #include "app/commands.hpp"
 #include "app/node_log.hpp"
 #include "app/node_process.hpp"
+#include "app/start_obstacles.hpp"
 #include "cli/run.hpp"
+#include "config/join_list.hpp"
 #include "config/load_options.hpp"
 #include "config/local_options.hpp"
 #include "config/usable_descriptors.hpp"
 #include "containers/keyed_hash.hpp"
 #include "logging/logs.hpp"
 #include "net/choose_mode.hpp"
-#include "net/require_choice.hpp"
 #ifdef NACRE_TEST_HOOK
 #include "tests/kit/hook/kill_actor.hpp"
 #include "tests/kit/hook/undescribed.hpp"
@@ -74,7 +75,10 @@ void run_node(loaded_options& loaded) {
   for (auto& warning : loaded.warnings)
     logs::node.warn("config-warning: {}", warning);
   auto ignored = choose_mode(opts, loaded.mode_is_set);
-  require_choice_of_authentication(opts, runs_in_image());
+  std::vector<std::string> obstacles; // those that depend on the mode
+  add_start_obstacles(obstacles, opts, true);
+  if (!obstacles.empty())
+    throw config_error(join_list(obstacles, "\n"));
   fit_to_descriptors(opts);
   {
     node_process node(opts, loaded.mode_is_set, std::move(ignored), add_test_calls);
@@ -98,7 +102,7 @@ int main(int argc, char** argv) {
   try {
     if (auto status = cli::run(argc, argv, add_app_commands))
       return *status;
-    auto loaded = load_options(argc, argv, process_environment());
+    auto loaded = load_options(argc, argv, process_environment(), add_start_obstacles);
     if (!loaded.answer.empty()) {
       std::cout << loaded.answer << std::flush;
       return 0;
@@ -117,7 +121,7 @@ int main(int argc, char** argv) {
   } catch (const config_error& problems) {
     std::istringstream lines(problems.what());
     for (std::string line; std::getline(lines, line);)
-      std::cerr << "nacre: " << line << '\n';
+      std::cerr << (line.starts_with(' ') ? "" : "nacre: ") << line << '\n';
     return 1;
   } catch (const std::exception& failure) {
     std::cerr << "nacre: " << failure.what() << std::endl;

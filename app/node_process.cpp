@@ -211,7 +211,6 @@ bool node_process::start() {
   manager_.report(false, "starting");
   context_->access.servers = start_identity_servers(opts.access);
   create_data_folder(opts.data_dir);
-  require_volume(opts);
   context_->audit = std::make_shared<audit_log>(opts.data_dir, opts.audit, context_->clock);
   io_.start();
   if (opts.mode == node_mode::cluster) {
@@ -349,7 +348,14 @@ void node_process::save_for_restart() {
 void node_process::serve() {
   caf::scoped_actor self(system_);
   auto root_end = end_of_root(context_->work.root.get());
-  for (;;) {
+  for (bool must_announce = runs_in_image();;) {
+    // Tests and guides for Nacos' image wait for this text.
+    if (must_announce && why_out_of_service(*context_) == obstacle::none
+        && !first_start_->is_working()) {
+      must_announce = false;
+      logs::node.info("node-ready: Nacos started successfully in {} mode. use embedded storage",
+                      context_->cluster ? "cluster" : "stand alone");
+    }
     if (auto signal = signals_.next(serving_pause())) {
       logs::node.info("node-stopping on signal {}", signal);
       return;

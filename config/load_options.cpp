@@ -10,6 +10,7 @@
 #include "config/mistyped_settings.hpp"
 #include "config/nacos_database.hpp"
 #include "config/option_table.hpp"
+#include "config/pasted_line.hpp"
 #include "config/placeholders.hpp"
 #include "config/properties.hpp"
 #include "config/version.hpp"
@@ -150,7 +151,7 @@ void extend_identity(options& values) {
 
 /// Empty if the key for tokens can be used, or is not set.
 std::string_view token_key_flaw(std::string_view key) {
-  if (std::ranges::contains(public_token_keys, key))
+  if (is_public_token_key(key))
     return "is an example that everyone knows";
   return key.empty() || decode_token_key(key) ? "" : "is not a Base64 string of at least 32 bytes";
 }
@@ -182,6 +183,14 @@ using error_list = std::vector<std::string>;
 
 void add_contradictions(error_list& errors, const options& values);
 
+/// @param name a key or a variable
+void check_token_key(error_list& errors, std::string_view key, const std::string& name) {
+  if (auto flaw = token_key_flaw(key); !flaw.empty())
+    errors.push_back(name + ' ' + std::string(flaw) + ", expected the output of "
+                     + "openssl rand -base64 32. Without a key, the cluster creates one"
+                     + pasted_line((name.contains('.') ? "" : "-e ") + name + '=', name + '='));
+}
+
 void stop_at(const error_list& errors) {
   if (auto lines = join_list(errors, "\n"); !lines.empty())
     throw config_error(lines);
@@ -196,7 +205,7 @@ public:
       settings_.push_back({key, canonical_key(key), value, "command line option --set"});
   }
 
-  loaded_options run() {
+  loaded_options run(start_check check) {
     read();
     check_protections();
     check_client_auth(values_.connections, "nacos.remote.server.rpc.tls.");
@@ -205,15 +214,17 @@ public:
     values_.access.oidc.lacks_admin_roles =
       !assigned_.contains("nacos.plugin.auth.oidc.admin-role");
     add_contradictions(errors_, values_);
+    values_.access.is_unset = !assigned_.contains("nacos.core.auth.enabled");
+    values_.database_settings = database_settings(
+      [this](std::string_view name) { return find_placeholder(name); }, is_set_to_standalone());
+    if (check)
+      check(errors_, values_, mode_is_set());
+    if (!errors_.empty() && values_.access.is_unset && values_.access.token_key.empty())
+      check_token_key(errors_, given_key_,
+                      values_.access.token_key_name); // the choice may be `true`
     stop_at(errors_);
     validate(values_);
-    values_.access.is_unset = !assigned_.contains("nacos.core.auth.enabled");
-    auto lines = warnings();
-    if (auto line = warning_about_database(); !line.empty()) {
-      lines.insert(lines.begin(), line);
-      values_.names_database = true;
-    }
-    return {std::move(values_), std::move(lines), {}, mode_is_set()};
+    return {std::move(values_), warnings(), {}, mode_is_set()};
   }
 
   options run_unchecked() {
@@ -249,6 +260,9 @@ private:
     each_row(&loader::apply_variables);
     each_row(&loader::apply_settings);
     each_row(&loader::apply_flag);
+    given_key_ = values_.access.token_key;
+    if (!given_key_.empty())
+      values_.access.token_key_name = names_in_effect_[&row_of(values_.access.token_key_name)].key;
     extend_identity(values_);
     complete_access(values_, warnings_);
     report_invalid_values();
@@ -453,11 +467,6 @@ private:
     }
   }
 
-  std::string warning_about_database() {
-    auto look_up = [this](std::string_view name) { return find_placeholder(name); };
-    return database_warning(look_up, is_set_to_standalone());
-  }
-
   void apply_properties(const option_row& row) { apply_entries(row, properties_); }
   void apply_settings(const option_row& row) { apply_entries(row, settings_); }
 
@@ -624,6 +633,8 @@ private:
   /// Canonical keys that placeholders use.
   std::set<std::string> used_;
   options values_;
+  /// The key for tokens, even if it is ignored.
+  std::string given_key_;
   /// The first key of each option that a source has set.
   std::set<std::string> assigned_;
   /// The key or variable that has given each renamed option its value.
@@ -686,18 +697,12 @@ void check_https(error_list& errors, const https_options& tls) {
                      + " needs server.ssl.trust-certificate or server.ssl.trust-store");
 }
 
-void check_token_key(error_list& errors, std::string_view key, std::string_view name) {
-  if (auto flaw = token_key_flaw(key); !flaw.empty())
-    errors.push_back(std::string(name) + ' ' + std::string(flaw) + ", expected the output of "
-                     + "openssl rand -base64 32. Without a key, the cluster creates one");
-}
-
 /// Files of Nacos contain these settings even if authentication is off, so they are checked only if
 /// it is on.
 void check_access(error_list& errors, const access_options& access) {
   if (!access.is_enabled())
     return;
-  check_token_key(errors, access.token_key, "nacos.core.auth.plugin.nacos.token.secret.key");
+  check_token_key(errors, access.token_key, access.token_key_name);
   check_token_key(errors, access.previous_token_key, "nacre.auth.previous-token-secret-key");
   check_path(errors, "nacre.auth.trust-file", access.trust_file);
   check_company_logins(errors, access);
@@ -731,12 +736,6 @@ void check_order(error_list& errors, const cluster_options& cluster) {
                        + std::to_string(x.shorter.count()));
 }
 
-bool has_public_identity(const cluster_options& cluster) {
-  return std::ranges::any_of(public_token_keys, [&](std::string_view key) {
-    return cluster.identity_value.ends_with(key) || cluster.previous_identity_value.ends_with(key);
-  });
-}
-
 /// Checks the values that are only invalid together with others.
 void add_contradictions(error_list& errors, const options& values) {
   check_access(errors, values.access);
@@ -747,13 +746,18 @@ void add_contradictions(error_list& errors, const options& values) {
     check_tls(errors, values.xds, "nacre.xds.tls.");
   if (values.mode == node_mode::cluster) {
     check_tls(errors, values.cluster, "nacos.remote.peer.rpc.tls.");
+    auto new_secret = pasted_line(
+      R"x(-e NACOS_AUTH_IDENTITY_KEY=x-nacre-node -e NACOS_AUTH_IDENTITY_VALUE="$(openssl rand -hex 24)")x",
+      "");
     if (auto missing = missing_identity(values.cluster); !missing.empty())
-      errors.push_back("cluster mode needs a secret that all nodes share: set " + missing);
+      errors.push_back("cluster mode needs a secret that all nodes share: set " + missing
+                       + new_secret);
     if (has_public_identity(values.cluster))
-      errors.emplace_back(
+      errors.push_back(
         "anyone could join this cluster, because its secret or its previous secret relies on an "
         "example key from Nacos' documentation. Set nacos.core.auth.server.identity.value or "
-        "NACOS_AUTH_IDENTITY_VALUE to the output of openssl rand -hex 24");
+        "NACOS_AUTH_IDENTITY_VALUE to the output of openssl rand -hex 24, the same on all nodes"
+        + new_secret);
     check_order(errors, values.cluster);
   }
 }
@@ -773,6 +777,13 @@ std::string missing_identity(const cluster_options& cluster) {
   return missing;
 }
 
+bool has_public_identity(const cluster_options& cluster) {
+  auto is_public = [](std::string_view x) {
+    return is_public_token_key(x.substr(x.rfind(':') + 1));
+  };
+  return is_public(cluster.identity_value) || is_public(cluster.previous_identity_value);
+}
+
 bool runs_in_image() {
   std::error_code unreadable;
   return std::filesystem::exists(image_start_script, unreadable);
@@ -789,7 +800,8 @@ environment process_environment() {
   return result;
 }
 
-loaded_options load_options(int argc, const char* const* argv, const environment& variables) {
+loaded_options load_options(int argc, const char* const* argv, const environment& variables,
+                            start_check check) {
   auto line = parse_command_line(argc, argv);
   if (line.help)
     return {{}, {}, line.help_topic.empty() ? help_text() : help_text(line.help_topic), false};
@@ -798,7 +810,7 @@ loaded_options load_options(int argc, const char* const* argv, const environment
     auto text = "nacre " NACRE_VERSION + (commit.empty() ? "" : " (" + commit + ")") + "\n";
     return {{}, {}, std::move(text), false};
   }
-  return loader(line, variables).run();
+  return loader(line, variables).run(check);
 }
 
 std::filesystem::path find_properties(const node_start& node) {

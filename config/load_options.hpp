@@ -30,10 +30,15 @@ struct loaded_options {
   bool mode_is_set = false;
 };
 
+/// Adds further reasons not to start, so that one start names all of them.
+using start_check = void (*)(std::vector<std::string>& errors, const options& values,
+                             bool mode_is_set);
+
 /// Reads the options from the properties file, the environment, --set, and options with their own
 /// flag. Later sources take precedence. Throws `config_error`, with a line for each problem, if
 /// the settings don't allow a start.
-loaded_options load_options(int argc, const char* const* argv, const environment& variables);
+loaded_options load_options(int argc, const char* const* argv, const environment& variables,
+                            start_check check = nullptr);
 
 /// How a node is started.
 struct node_start {
@@ -54,6 +59,9 @@ options read_options(const node_start& node, const options& preset = {});
 /// Returns what is missing for the cluster's secret, with advice, or an empty text. The secret has
 /// no default, because anyone who knows it can change the data of all nodes.
 std::string missing_identity(const cluster_options& cluster);
+
+/// Whether the cluster's secret, or its previous one, relies on a key that everyone knows.
+bool has_public_identity(const cluster_options& cluster);
 
 /// Whether this process runs in nacre's container image.
 bool runs_in_image();

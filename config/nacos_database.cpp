@@ -1,5 +1,10 @@
 #include "config/nacos_database.hpp"
 
+#include <vector>
+
+#include "config/join_list.hpp"
+#include "config/key_names.hpp"
+#include "config/load_options.hpp"
 #include "config/visible_text.hpp"
 
 namespace nacre {
@@ -19,29 +24,34 @@ std::string value_of(std::string_view name, const placeholder_lookup& settings) 
   }
 }
 
-/// The kind of database that Nacos uses with these settings. Empty: files in its own folder.
-std::string database_kind(const placeholder_lookup& settings, bool is_standalone) {
-  for (auto* key : {"spring.sql.init.platform", "spring.datasource.platform"})
-    if (auto kind = value_of(key, settings); !kind.empty())
-      return kind == "derby" ? "" : kind;
-  // A cluster of Nacos uses MySQL by default.
-  if (!is_standalone && value_of("EMBEDDED_STORAGE", settings) != "embedded")
-    for (auto* name : {"db.url.0", "MYSQL_SERVICE_DB_NAME"})
-      if (!value_of(name, settings).empty())
-        return "mysql";
-  return {};
-}
-
 } // namespace
 
-std::string database_warning(const placeholder_lookup& settings, bool is_standalone) {
-  auto kind = database_kind(settings, is_standalone);
-  if (kind.empty())
-    return {};
-  return std::string("Nacos keeps your configurations in ")
-         + (kind == "mysql" ? "MySQL" : "a database")
-         + ", which nacre doesn't read. Load a dump or your project's SQL file with nacre import "
-           "FILE, and remove the settings of the database";
+std::string database_settings(const placeholder_lookup& settings, bool is_standalone) {
+  std::vector<std::string> names;
+  auto add = [&](const std::string& key) {
+    if (auto value = value_of(key, settings); !value.empty())
+      names.push_back(value_of(spaced_variable(key), settings) == value ? spaced_variable(key)
+                                                                        : key);
+  };
+  for (const auto* key : {"nacos.plugin.datasource-dialect.type", "spring.sql.init.platform",
+                          "spring.datasource.platform"}) {
+    auto kind = canonical_key(value_of(key, settings));
+    if (names.empty() && (kind == "derby" || kind == "embedded"))
+      return {};
+    add(key);
+  }
+  // A cluster of Nacos uses MySQL by default.
+  if (!is_standalone && value_of("EMBEDDED_STORAGE", settings) != "embedded")
+    for (const auto* name :
+         {"nacos.plugin.datasource.db.url.0", "db.url.0", "MYSQL_SERVICE_DB_NAME"})
+      add(name);
+  return join_list(names, ", ");
+}
+
+std::string remedy_for_database(const std::string& settings) {
+  return "give it a dump of that database, or your project's SQL file, in "
+         + std::string(runs_in_image() ? "/docker-entrypoint-initdb.d" : "nacre.import.initial")
+         + ". Only for a test, start empty by removing " + settings;
 }
 
 } // namespace nacre

@@ -348,6 +348,10 @@ std::vector<option_row> node_rows() {
           .flag = "--data-dir",
           .help = "Folder for the node's files. It is created at startup."},
          at(&options::data_dir), "the path of a folder", not_empty),
+    boolean({.keys = {"nacre.data-may-be-lost"},
+             .help = "Lets a node start although its data folder ends with its container or pod, "
+                     "as in a test."},
+            at(&options::data_may_be_lost)),
     text({.keys = {"nacre.container-layer"},
           .help = "A folder that is lost with the container. The node exits if its data folder is "
                   "on the same mount. The image sets it to /home."},

@@ -327,6 +327,8 @@ struct access_options {
   std::optional<bool> admin_enabled;
   std::optional<bool> console_enabled;
   std::string token_key;
+  /// The key or variable that has set it.
+  std::string token_key_name = "nacos.plugin.auth.nacos.token.secret.key";
   std::string previous_token_key;
   std::uint32_t token_seconds = 18'000;
   std::string type = "nacos";
@@ -397,10 +399,11 @@ struct options {
   node_mode mode = node_mode::standalone;
   std::filesystem::path data_dir = "data";
   std::string container_layer;
+  bool data_may_be_lost = false;
   /// `import/import_paths.hpp` reads it.
   std::string initial_import;
-  /// The settings say that Nacos keeps its configurations in a database.
-  bool names_database = false;
+  /// The settings that say that Nacos keeps its configurations in a database. Usually empty.
+  std::string database_settings;
   std::string server_ip;
   std::int32_t snowflake_worker = -1;
   std::size_t actor_threads = 0;

@@ -1,6 +1,5 @@
 #include "net/require_choice.hpp"
 
-#include "config/config_error.hpp"
 #include "config/network_list.hpp"
 #include "net/member_lookup.hpp"
 #include "protocol/text/text.hpp"
@@ -10,10 +9,7 @@ namespace nacre {
 namespace {
 
 /// Empty if there is no sign of that.
-std::string why_meant_for_others(const options& opts, bool is_in_image) {
-  // No rule about addresses works there, because published ports can hide the caller.
-  if (is_in_image)
-    return "it runs in a container";
+std::string why_meant_for_others(const options& opts) {
   for (auto& address : {opts.http.address, opts.http.grpc_address,
                         opts.dns.enabled ? opts.dns.address : std::string()})
     if (!address.empty() && !is_loopback_host(address))
@@ -31,11 +27,21 @@ std::string why_meant_for_others(const options& opts, bool is_in_image) {
 
 } // namespace
 
-void require_choice_of_authentication(const options& opts, bool is_in_image) {
-  auto why = opts.access.is_unset ? why_meant_for_others(opts, is_in_image) : "";
-  if (!why.empty())
-    throw config_error("this node would refuse all other machines, although " + why
-                       + ". To open it, " + std::string(choice_of_authentication));
+std::string lack_of_choice(const options& opts, bool is_in_image) {
+  if (!opts.access.is_unset)
+    return {};
+  // No rule about addresses works there, because published ports can hide the caller.
+  if (is_in_image)
+    return "this node runs in a container, so NACOS_AUTH_ENABLE needs a value. With false, anyone "
+           "who reaches the ports can read and change all services and configurations. With true, "
+           "callers need a login, and \"nacre password nacos\" in the container changes the "
+           "administrator's password:\n"
+           "    -e NACOS_AUTH_ENABLE=true -e NACRE_AUTH_ADMIN_PASSWORD=\"$(openssl rand -hex 12)\"";
+  auto why = why_meant_for_others(opts);
+  return why.empty()
+           ? ""
+           : "this node would refuse all other machines, although " + why + ". To open it, "
+               + std::string(choice_of_authentication) + ":\n    nacos.core.auth.enabled=true";
 }
 
 } // namespace nacre

@@ -176,7 +176,7 @@ private:
         "configs-unavailable", self_,
         "it has no data, and forms no new cluster, because its settings name a database of Nacos",
         "start the nodes of an existing cluster. For a new one, "
-          + std::string(remedy_for_database));
+          + remedy_for_database(node_.options.database_settings));
     else if (auto lack = why_no_configs(node_);
              lack == obstacle::importing || (lack != obstacle::none && !standing.is_conflict))
       error("configs-unavailable", self_, "it serves no configurations: " + describe(lack, node_),
