@@ -7,6 +7,8 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME bench_memory_parts COMMAND memory_parts)
 add_test(NAME bench_compare COMMAND Python3::Interpreter -m bench.compare --nacre $<TARGET_FILE:nacre> --rounds 1
                                     --services 100)
+add_test(NAME bench_grpc_go COMMAND Python3::Interpreter -m bench.grpc_go --nacre $<TARGET_FILE:nacre> --rounds 1
+                                    --clients 200)
 add_test(NAME bench_figures COMMAND Python3::Interpreter -m bench.figures --nacre $<TARGET_FILE:nacre>
                                     --services 1000)
 add_test(NAME bench_instructions COMMAND Python3::Interpreter -m bench.instructions --nacre $<TARGET_FILE:nacre>
@@ -35,5 +37,5 @@ add_test(NAME bench_operations_loads COMMAND Python3::Interpreter -m bench.opera
                                              --scale 1 --skills 20 --seconds 1 --rounds 1)
 set_tests_properties(bench_memory_parts bench_compare bench_figures bench_instructions bench_large_lists
                      bench_replication bench_cluster bench_crowd_return bench_arrivals bench_config_growth
-                     bench_ten_million bench_discovery bench_sites bench_operations bench_operations_loads
+                     bench_ten_million bench_discovery bench_sites bench_operations bench_operations_loads bench_grpc_go
                      PROPERTIES LABELS bench TIMEOUT 300 RUN_SERIAL ON WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
