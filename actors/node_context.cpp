@@ -35,8 +35,13 @@ void send_change(const node_context& context, propose change) {
 
 std::optional<std::string> refusal_of(const node_context& context, const configs::change& x,
                                       std::string_view by) {
+  // A move of the home waits until no gray version is left.
+  auto* removal = std::get_if<configs::remove>(&x);
+  bool ends_gray =
+    std::holds_alternative<configs::stop_rollout>(x) || (removal && !removal->gray.empty());
   if (auto* key = configs::changed_key(x))
-    if (auto why = context.sites.refusal_of(*key))
+    if (auto why = ends_gray ? context.sites.mirrors.get()->refusal_of(*key)
+                             : context.sites.refusal_of(*key))
       return why;
   return reviews::refusal_of(*context.configs.reviews.get(), x, by);
 }
