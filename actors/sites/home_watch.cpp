@@ -57,7 +57,7 @@ std::string home_watch::take(const json_value& answer,
     return "its answer is not a list of groups";
   for (auto i = asked.begin(); auto& part : parts) {
     const auto& group = i++->first;
-    if (other_role role(part); role.accepts_changes && role.has_copied_this_site)
+    if (other_role(part).accepts_changes && part["tookOverFromYou"].boolean() == true)
       found_[group] = {client.site().name, answer["store"].text()};
     else
       found_.erase(group);

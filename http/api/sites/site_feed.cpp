@@ -99,6 +99,24 @@ std::shared_ptr<const group_listing> listing_for_followers(node_context& node,
   return names;
 }
 
+/// Whether an operator has moved the home here, away from the site with this store.
+bool took_over_from(const node_context& node, const mirror_state& homes, const config_group& group,
+                    std::string_view store) {
+  auto sites = node.sites.table.view.get();
+  auto was_there = [&](const config_group& x) {
+    auto former = homes.former_homes.find(x);
+    if (former == homes.former_homes.end())
+      return false;
+    auto* site = sites->find(former->second);
+    auto* past = homes.past_of(x);
+    return (site && site->store == store)
+           || (past && !past->stores.empty() && past->stores.back() == store);
+  };
+  return !store.empty()
+         && (was_there(group)
+             || (homes.follows_namespace(group) && was_there(group.whole_namespace())));
+}
+
 /// @param wanted `namespace/group/digest`, and for a move also `/store`
 void write_group(json_writer& out, const http_call& c, const read_rights& rights,
                  std::string_view wanted) {
@@ -109,7 +127,8 @@ void write_group(json_writer& out, const http_call& c, const read_rights& rights
     refuse_parameter("group must have the form namespace/group/digest");
   config_group group{std::string(parts[0]), std::string(parts[1])};
   auto digest = parts.size() > 2 ? parts[2] : std::string_view();
-  if (!group.is_whole_namespace())
+  // A site asks about the role of each of its own groups, without needing them.
+  if (!group.is_whole_namespace() && (digest != no_listing || parts.size() <= 3))
     observe_need(c, {needs_config, access_action::read, group.namespace_id, group.group});
   out.begin_object();
   if (group.is_whole_namespace() ? !rights.may_read_configs_of(group.namespace_id)
@@ -127,6 +146,8 @@ void write_group(json_writer& out, const http_call& c, const read_rights& rights
   bool differs = listing && listing->digest != digest;
   if (differs)
     write_listing(out, *listing);
+  if (parts.size() > 3 && is_home && took_over_from(node, *homes, group, parts[3]))
+    out.field("tookOverFromYou", true);
   if (parts.size() > 3)
     write_move_evidence(out, *homes, group, parts[3],
                         differs && is_home ? std::optional(entries_of(node.configs.table, group))

@@ -132,6 +132,9 @@ schemas:
         type: object
         additionalProperties: {type: string}
         description: The hash of each data ID, or for `*` the names of the groups. Absent if the digests are equal.
+      tookOverFromYou:
+        type: boolean
+        description: Only if the request names a `store`, and the home has been moved here from the site with that store.
       move:
         type: object
         description: Only if the request names a `store`.
