@@ -79,11 +79,14 @@ const command* find_after_node_options(const command_table& table, const words& 
 
 /// Whether the command asks a running node. Otherwise, it works on this machine.
 bool asks_node(const command& what, const words& line) {
-  return what.on == machine::any
-         || (what.on == machine::either && std::ranges::any_of(line, [](auto& word) {
-               auto name = word.substr(0, word.find('='));
-               return name == "--server" || name == "--context";
-             }));
+  if (what.on != machine::either)
+    return what.on == machine::any;
+  auto has = [&](std::string_view name) {
+    return std::ranges::any_of(line, [&](auto& x) { return x.substr(0, x.find('=')) == name; });
+  };
+  bool names_local = std::ranges::contains(line, "--context=local")
+                     || std::ranges::contains_subrange(line, words{"--context", "local"});
+  return has("--server") || (has("--context") && !names_local);
 }
 
 void check_choice(const command& what, const option& x, const std::string& value) {
@@ -147,10 +150,13 @@ parsed parse(const command& what, const words& line) {
   parsed result{&what};
   auto rest = line;
   auto all = what.options;
-  if (asks_node(what, line))
+  if (asks_node(what, line)) {
     all.append_range(common_options());
-  else
+  } else {
     result.node = take_node_options(rest);
+    if (what.on == machine::either)
+      all.push_back(local_context_option());
+  }
   for (auto& x : all)
     x.is_list = x.is_list || (what.takes_groups && x.long_name() == "--group");
   if (result.node.version)
