@@ -14,6 +14,7 @@
 #include "config/config_error.hpp"
 #include "protocol/access/access_state.hpp"
 #include "protocol/access/outside_user.hpp"
+#include "protocol/access/resource_pattern.hpp"
 
 namespace nacre::cli {
 
@@ -151,11 +152,11 @@ void forbid(call& c) {
   });
   c.node().send("DELETE", "/v3/auth/permission",
                 {{"role", c["USER"]}, {"resource", c["RESOURCE"]}, {"action", c["ACTION"]}});
-  for (std::string action : {"r", "w", "rw"})
-    if (action != c["ACTION"] && action.find_first_of(c["ACTION"]) != std::string::npos
-        && std::ranges::contains(known, c["RESOURCE"] + ' ' + action))
-      throw failure(printable(c["USER"]) + " still has the permission "
-                    + in_quotes(c["RESOURCE"] + ' ' + action)
+  for (const auto& other : known)
+    if (auto gap = other.rfind(' '); other != permission
+                                     && other.find_first_of(c["ACTION"], gap) != std::string::npos
+                                     && matches_wildcards(c["RESOURCE"], other.substr(0, gap)))
+      throw failure(printable(c["USER"]) + " still has the permission " + in_quotes(other)
                     + ". Forbid that one, and allow what should stay");
   if (!existed)
     return warn_of_nothing_to_remove("the role " + printable(c["USER"]) + " has no permission "
