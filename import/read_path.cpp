@@ -75,11 +75,11 @@ std::string_view why_not_read(const std::string& path, bool has_sql) {
            : "";
 }
 
-/// The name of an SQL file and the MD5 of its content, for each configuration.
-using sql_contents = std::map<config_key, std::pair<std::string, std::string>>;
+/// The name of an SQL file or archive and the MD5 of its content, for each configuration.
+using source_contents = std::map<config_key, std::pair<std::string, std::string>>;
 
-/// Nothing says which of two dumps is newer, or which database is meant.
-void refuse_second_content(sql_contents& known, const std::string& file, const import_set& set) {
+/// Nothing says which of two dumps or exports is newer, or which one is meant.
+void refuse_second_content(source_contents& known, const std::string& file, const import_set& set) {
   for (const auto& [key, x] : set.configs) {
     auto md5 = hex_md5(x.content);
     if (auto& first = known.try_emplace(key, file, md5).first->second; first.second != md5)
@@ -96,11 +96,10 @@ import_set read_folder(const fs::path& folder, const import_place& place) {
   bool has_sql = std::ranges::any_of(paths, [](auto& x) { return has_extension(x, ".sql"); });
   import_set set;
   sql_neighbours others;
-  sql_contents contents;
+  source_contents contents;
   auto add_source = [&](const std::string& path) {
     auto found = with_name(path, [&] { return read_source(folder / path, place, others); });
-    if (has_extension(path, ".sql"))
-      refuse_second_content(contents, path, found);
+    refuse_second_content(contents, path, found);
     set.merge(std::move(found));
   };
   std::vector<packed_file> files;
