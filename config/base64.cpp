@@ -1,12 +1,10 @@
 #include "config/base64.hpp"
 
 #include <algorithm>
-
-#include "config/visible_text.hpp"
-
-#include <algorithm>
 #include <array>
 #include <cstdint>
+
+#include "config/visible_text.hpp"
 
 namespace nacre {
 
