@@ -188,7 +188,7 @@ void check_token_key(error_list& errors, std::string_view key, const std::string
   if (auto flaw = token_key_flaw(key); !flaw.empty())
     errors.push_back(name + ' ' + std::string(flaw) + ", expected the output of "
                      + "openssl rand -base64 32. Without a key, the cluster creates one"
-                     + pasted_line((name.contains('.') ? "" : "-e ") + name + '=', name + '='));
+                     + pasted_secret("-e " + spaced_variable(name), "nacre-token.key"));
 }
 
 void stop_at(const error_list& errors) {
@@ -746,9 +746,8 @@ void add_contradictions(error_list& errors, const options& values) {
     check_tls(errors, values.xds, "nacre.xds.tls.");
   if (values.mode == node_mode::cluster) {
     check_tls(errors, values.cluster, "nacos.remote.peer.rpc.tls.");
-    auto new_secret = pasted_line(
-      R"x(-e NACOS_AUTH_IDENTITY_KEY=x-nacre-node -e NACOS_AUTH_IDENTITY_VALUE="$(openssl rand -hex 24)")x",
-      "");
+    auto new_secret = pasted_secret(
+      "-e NACOS_AUTH_IDENTITY_KEY=x-nacre-node -e NACOS_AUTH_IDENTITY_VALUE", "nacre-cluster.key");
     if (auto missing = missing_identity(values.cluster); !missing.empty())
       errors.push_back("cluster mode needs a secret that all nodes share: set " + missing
                        + new_secret);

@@ -14,4 +14,16 @@ inline std::string pasted_line(std::string_view in_image, std::string_view on_ho
   return line.empty() ? "" : ":\n    " + std::string(line);
 }
 
+/// The same for a new secret, only in the image: a properties file would have to contain it.
+/// @param options end with the name of the secret's variable
+inline std::string pasted_secret(const std::string& options, const std::string& file) {
+  if (!runs_in_image())
+    return {};
+  return ". This line keeps a new one in " + file + ", which all nodes need"
+         + pasted_line(options + "=\"$(cat " + file
+                         + " 2>/dev/null || (umask 077; openssl rand -base64 32 | tee " + file
+                         + "))\"",
+                       "");
+}
+
 } // namespace nacre

@@ -34,9 +34,8 @@ std::string lack_of_choice(const options& opts, bool is_in_image) {
   if (is_in_image)
     return "this node runs in a container, so NACOS_AUTH_ENABLE needs a value. With false, anyone "
            "who reaches the ports can read and change all services and configurations. With true, "
-           "callers need a login, and \"nacre password nacos\" in the container changes the "
-           "administrator's password:\n"
-           "    -e NACOS_AUTH_ENABLE=true -e NACRE_AUTH_ADMIN_PASSWORD=\"$(openssl rand -hex 12)\"";
+           "callers need a login, and \"nacre password nacos\" in the container sets the "
+           "administrator's password:\n    -e NACOS_AUTH_ENABLE=true";
   auto why = why_meant_for_others(opts);
   return why.empty()
            ? ""
