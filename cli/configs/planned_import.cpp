@@ -1,0 +1,61 @@
+#include "cli/configs/planned_import.hpp"
+
+#include "cli/progress.hpp"
+#include "config/config_error.hpp"
+#include "config/visible_text.hpp"
+
+namespace nacre::cli {
+
+planned_import::planned_import(call& c, std::string path, fields parameters, import_set set)
+  : call_(c), path_(std::move(path)), parameters_(std::move(parameters)) {
+  constexpr std::size_t request_bytes = std::size_t{4} * 1024 * 1024;
+  for (auto& [key, x] : set.configs)
+    if (!x.problem.empty())
+      steps.add("configuration", key.group + "@@" + key.data_id, key.namespace_id, "refuse",
+                x.problem);
+  for (auto& body : import_requests(std::move(set), request_bytes)) {
+    auto& next = parts_.emplace_back(part{std::move(body)});
+    json_answer answer(send(next));
+    next.digest = answer.root()["digest"].string().value_or("");
+    if (next.digest.empty())
+      throw failure(c.node().name() + " doesn't respond like a nacre node");
+    steps.add(answer.root());
+    is_open = answer.root()["open"].boolean() == true;
+  }
+}
+
+std::string planned_import::send(const part& x) {
+  auto parameters = parameters_;
+  if (x.digest.empty())
+    parameters.emplace_back("preview", "true");
+  else
+    parameters.emplace_back("ifVersion", x.digest);
+  return call_.node().send("POST", path_, parameters, x.body);
+}
+
+import_steps planned_import::carry_out(const std::string& subject) {
+  import_steps done;
+  std::string problem;
+  progress shown("importing");
+  for (auto x = parts_.begin(); x != parts_.end() && problem.empty(); ++x) {
+    shown.update();
+    try {
+      auto json = send(*x);
+      json_answer answer(json);
+      done.add(answer.root());
+      for (auto& step : answer.root()["steps"].elements())
+        if (problem.empty() && cell(step["action"]) == "fail")
+          problem =
+            printable(cell(step["name"])) + ": " + with_visible_characters(cell(step["reason"]));
+      if (call_["--output"] == "json")
+        call_.show(json, "");
+    } catch (const failure& failed) {
+      problem = failed.what();
+    }
+  }
+  if (!problem.empty())
+    throw failure(subject + " is incomplete, run it again to complete it: " + problem);
+  return done;
+}
+
+} // namespace nacre::cli
