@@ -31,7 +31,7 @@ def a_bridge(site):
         site.send("POST", BRIDGES, name="old", servers=f"http://{nacos.address}")
         site.await_logged("change_bridge/note_synced", "put_limited_overrides")
         site.send("POST", f"{BRIDGES}/users", name="old", password="secret")
-        site.send("POST", f"{BRIDGES}/instances", name="old")
+        site.send("POST", f"{BRIDGES}/instances", name="old", complete=False)
         site.send("DELETE", BRIDGES, name="old")
         site.send("POST", BRIDGES, name="kept", servers=f"http://{nacos.address}")
         site.send("PUT", BRIDGES, name="kept", paused=True)

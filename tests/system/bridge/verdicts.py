@@ -58,10 +58,9 @@ class Move:
             raise Failed(f"{failed}: {seen}") from None
         return seen
 
-    def take_over(self, *waived, **login):
+    def take_over(self, *waived, **more):
         """@returns status and answer"""
-        status, text = self.node.send_form("POST", f"{BRIDGES}/instances", name="nacos", complete="true",
-                                           waive=",".join(waived), **login)
+        status, text = self.node.send_form("POST", f"{BRIDGES}/instances", name="nacos", waive=",".join(waived), **more)
         return status, json.loads(text)
 
     def check_all_refuse(self, *codes):

@@ -8,7 +8,7 @@ import threading
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import check, check_equal, wait_for
-from tests.harness.nodes import AUTH_ON, CONFIGS
+from tests.harness.nodes import AUTH_ON, CONFIGS, INSTANCE
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main
 from tests.harness.proxy import Proxy
@@ -192,6 +192,43 @@ def test_a_later_persistent_instance_needs_another_finish(run):
     check("can be stopped after nacre bridge finish" in (output := move.command("status")), output)
     move.command("finish")
     check(move.verdict()["finished"], "the second take-over has not finished the move")
+
+
+def test_a_take_over_only_skips_its_checks_on_request(run):
+    move = started(run)
+    change_both_sides(move)
+    move.await_obstacles("conflicts")
+    status, answer = move.take_over()
+    check_equal((status, move.verdict()["finished"]), (409, False), f"the take-over: {answer}")
+    status, answer = move.take_over(complete="false")
+    check_equal((status, move.verdict()["finished"]), (200, True), f"the take-over without checks: {answer}")
+
+
+def test_a_persistent_instance_can_only_be_deleted_once_nacos_lacks_it(run):
+    move, ips = started(run), ["10.1.0.1", "10.1.0.2"]
+
+    def delete(server, ip):
+        return server.request("DELETE", INSTANCE, serviceName="database", ip=ip, port=8080, ephemeral="false")
+
+    def listed():
+        return sorted(x["ip"] for x in move.node.get(f"{INSTANCE}/list", serviceName="database")["hosts"])
+
+    for ip in ips:
+        move.nacos.register("database", ip, ephemeral="false")
+    wait_for(lambda: listed() == ips, "nacre has the copies")
+    move.command("finish")
+    move.node.register("database", "10.2.0.1", ephemeral="false")
+    check_equal(delete(move.node, "10.2.0.1"), (200, "ok"), "the deletion of an instance that Nacos never had")
+    status, text = delete(move.node, ips[0])
+    check(status == 400 and "delete it in Nacos first" in text, f"the deletion: {status} {text}")
+    check_equal(delete(move.nacos, ips[0]), (200, "ok"), "the deletion in Nacos")
+    # A new bridge holds removals back for 90 s, unless they are accepted.
+    wait_for(lambda: move.command("accept") and delete(move.node, ips[0]) == (200, "ok"), "nacre accepts the deletion")
+    move.command("finish")
+    check_equal(listed(), ips[1:], "the instances after another take-over")
+    move.command("remove", "--yes")
+    wait_for(lambda: delete(move.node, ips[1]) == (200, "ok"), "nacre accepts a deletion without the bridge")
+    wait_for(lambda: not listed(), "the service is empty")
 
 
 def test_a_hanging_server_of_nacos_blocks_no_command(run):

@@ -1,10 +1,12 @@
 """Mirrors, and the configurations that Dubbo needs."""
 
+import json
 import os
 import pathlib
 import pty
 import shutil
 import subprocess
+import uuid
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.nodes import CONFIGS
@@ -104,6 +106,72 @@ def test_a_home_on_an_old_copy_of_its_disks_undoes_nothing(run):
     check_equal((west.content("a.yaml"), west.content("b.yaml")), ("new", "new"), "the mirror")
     check_text(west.type(*HOME_EAST), "To be removed here (1): b.yaml")
     west.await_content("a.yaml", "later 4")
+
+
+def test_a_home_that_publishes_on_an_old_copy_of_its_disks_undoes_nothing(run):
+    east, west = joined(run)
+    data, snapshot = east.nodes[0].data, east.folder / "snapshot"
+    east.publish("a.yaml", "old")
+    west.follow(east)
+    west.type(*HOME_EAST)
+    east.kill()
+    shutil.copytree(data, snapshot)
+    east.start(same_data=True)
+    for data_id in ("a.yaml", "b.yaml"):
+        east.publish(data_id, "new")
+        west.await_content(data_id, "new")
+    for x in (east, west):
+        x.kill()
+    shutil.rmtree(data)
+    snapshot.rename(data)
+    east.start(same_data=True)
+    for number in range(5):
+        east.publish(f"provider{number}", "{}", group="dubbo")
+    west.start(same_data=True)
+    wait_for(lambda: "site-store-changed" in west.problems() or west.content("a.yaml") != "new", "the mirror compares")
+    check_equal((west.content("a.yaml"), west.content("b.yaml")), ("new", "new"), "the mirror")
+    check_text(west.type(*HOME_EAST), "To be removed here (1): b.yaml")
+    east.publish("a.yaml", "later")
+    west.await_content("a.yaml", "later")
+    wait_for(lambda: not west.problems(), "the mirror is healthy")
+
+
+def test_rollouts_and_other_changes_at_the_home_stop_no_mirror(run):
+    east, west = joined(run)
+    node = east.nodes[0]
+    east.publish("a.yaml", "v: 0")
+    west.follow(east)
+    west.type(*HOME_EAST)
+
+    def check_copies(content):
+        """The mirror judges a copy when it makes the next one."""
+        west.await_content("a.yaml", content)
+        marker = uuid.uuid4().hex
+        east.publish("marker", marker)
+        west.await_content("marker", marker)
+
+    def change_rollout(path, **fields):
+        status, text = node.send_form("POST", f"/nacre/admin/rollouts{path}", **KEY, **fields)
+        check_equal(status, 200, text)
+        return json.loads(text)
+
+    rollout = change_rollout("", content="v: 1")["id"]
+    change_rollout("/widen", id=rollout, addresses="127.0.0.7")
+    check_copies("v: 0")
+    change_rollout("/finish", id=rollout)
+    check_copies("v: 1")
+    east.publish("a.yaml", "v: 2")
+    west.await_content("a.yaml", "v: 2")
+    east.publish("a.yaml", "v: gray", tag="gray")
+    check_copies("v: 2")
+    east.publish("a.yaml", "v: 2", desc="only a detail")
+    wait_for(lambda: west.nodes[0].get(CONFIGS, **KEY, show="all").get("desc"), "the mirror has the detail")
+    check_copies("v: 2")
+    east.publish("a.yaml", "v: 3")
+    west.await_content("a.yaml", "v: 3")
+    east.restart(node)
+    check_equal(node.request("DELETE", CONFIGS, **KEY), (200, "true"), "the removal")
+    check_copies(None)
 
 
 def test_a_change_while_the_operator_reads_the_differences_is_not_replaced(run):

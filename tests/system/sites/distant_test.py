@@ -135,8 +135,11 @@ def lose_the_home(world):
     east.kill()
     west.type("sites", "home", "here", *group)
     west.publish("a", "2", **where)
+    world.line.cut()  # or the old home would refuse the change
     east.start(same_data=True)
     east.publish("a", "a change of the old home", **where)
+    world.network.heal()
+    wait_for(lambda: "site-home-taken" in east.problems(), "the old home reports the new one")
     check("site-second-home" in west.problems(), "the status doesn't warn of the second home")
     east.type("sites", "home", "west", *group, status=1)
     east.type("sites", "home", "west", *group, "--drop-changes")

@@ -40,6 +40,14 @@ def check_contents(site, contents, **where):
 
 
 @contextlib.contextmanager
+def stopped(site):
+    """A former home only accepts changes while it can't reach the new one."""
+    site.kill()
+    yield
+    site.start(same_data=True)
+
+
+@contextlib.contextmanager
 def publishing_at(*sites, groups=("DEFAULT_GROUP",)):
     """Yields the group and data id of each acknowledged publish, which is also its content."""
     acknowledged, stop = [], threading.Event()
@@ -124,8 +132,9 @@ def test_the_new_home_goes_first(run):
     east.publish("a", "before the move")
     check_text(home(west, "here"), "east still accepts changes too")
     check_equal(west.content("a"), "before the move", "a publish that was under way")
-    east.publish("a", "late", desc="with details")
-    remove(east, "b")
+    with stopped(west):
+        east.publish("a", "late", desc="with details")
+        remove(east, "b")
     west.publish("c", "2")
     refusal = home(east, "west", status=1)
     check_text(refusal, "west lacks changes of this site (2): a, b.")
@@ -173,7 +182,8 @@ def test_what_a_lost_home_has_not_passed_on_needs_the_option(run):
     west.publish("b", "1")
     east.start(same_data=True)
     check_text(home(east, "west", status=1), "(1): a.")
-    east.publish("c", "the refusal has changed nothing")
+    with stopped(west):
+        east.publish("c", "the refusal has changed nothing")
     check_text(home(east, "west", "--drop-changes"), "Changes of this site that will be dropped (2): a, c")
     check_contents(east, {"a": "1", "b": "1", "c": None})
 
@@ -187,7 +197,8 @@ def test_a_rollback_at_the_new_home_is_a_change(run):
     west.publish("a", "2")
     home(east, "west")
     home(east, "here")
-    west.publish("a", "1")
+    with stopped(east):
+        west.publish("a", "1")
     check_text(home(west, "east", status=1), "(1): a.")
 
 
@@ -200,8 +211,9 @@ def test_two_operators_at_the_same_time(run):
             list(pool.map(lambda site, to: site.attempt("sites", "home", to, "-n", "prod", "--yes"), (east, west), targets))
     home(east, "here")
     if west.attempt("sites", "home", "east", "-n", "prod", "--yes").returncode != 0:
-        for _, data_id in acknowledged:
-            if west.content(data_id):
+        at_west = [data_id for _, data_id in acknowledged if west.content(data_id)]
+        with stopped(west):
+            for data_id in at_west:
                 east.publish(data_id, data_id)
         home(west, "east")
     for x in (east, west):

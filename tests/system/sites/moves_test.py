@@ -3,7 +3,7 @@
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.program import main, require
 from tests.harness.releases import add_previous, install_previous
-from tests.system.sites import homes, mirrored_resources, namespaces, obstacles, older_site
+from tests.system.sites import former_homes, homes, mirrored_resources, namespaces, obstacles, older_site
 
 
 def add_options(parser):
@@ -19,7 +19,7 @@ def install(options):
 
 def test(run):
     require("openssl")
-    modules = [older_site] if run.options.upgrade else [homes, namespaces, obstacles, mirrored_resources]
+    modules = [older_site] if run.options.upgrade else [homes, former_homes, namespaces, obstacles, mirrored_resources]
     run_cases(cases_of(*modules, names=run.options.names), lambda case: case(run), at_a_time=4)
 
 

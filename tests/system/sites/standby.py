@@ -144,6 +144,18 @@ def test_what_cannot_be_checked_is_a_finding(run):
     check_equal(list(findings(west)), ["unchecked"], "the findings without an answer")
 
 
+def test_a_service_with_persistent_instances_only_at_the_other_site_is_a_finding(run):
+    east, west = joined(run)
+    west.follow(east, *FOLLOW_PROD)
+    east.follow(west, "--services", "prod", "--networks", BOTH_NETWORKS)
+    east.register("shop", "10.1.0.1")
+    east.nodes[0].register("mysql", "10.1.0.2", namespaceId="prod", ephemeral="false")
+    wait_for(lambda: west.metric('nacre_site_instances{site="east"}') == 2, "west has both services")
+    check_equal(findings(west), {"persistent": ["prod/mysql"]}, "the findings")
+    west.nodes[0].register("mysql", "10.2.0.2", namespaceId="prod", ephemeral="false")
+    wait_for(lambda: not findings(west), "the remedy ends the finding")
+
+
 def test_the_verdict_covers_each_node_of_the_standby(run):
     key = common_key()
     east, west = Site(run, "east", settings=[key]), Site(run, "west", [None] * 3, settings=[key])
@@ -154,6 +166,7 @@ def test_the_verdict_covers_each_node_of_the_standby(run):
     wait_for(lambda: not findings(west), "all nodes are ready")
     last = west.nodes[2]
     west.settings.remove(key)
+    (last.data / "token-key-configured").unlink()  # as on a node that never had a key
     west.restart(last)
     wait_for(lambda: findings(west) == {"nodes": [f"{last.address}: it has findings of its own"]}, "the other key is found")
     last.kill()
