@@ -132,6 +132,7 @@ def test_a_nacos_whose_admin_api_alone_needs_a_login_is_not_opened(run):
     for target in (BACKUP, *(f"/nacos/v3/{x}/cs/config/list?pageNo=1&pageSize=9" for x in ("admin", "console"))):
         check_equal(web.send(node.address, "GET", target).status, 403, f"a stranger's {target} after the remedy")
     node.stop()
+    (node.data / "token-key-configured").unlink()  # the next start has no key
     node.start(True, [ADMIN_ONLY])
     check_equal(wait_for(lambda: severities(node), "the status reports it"), ["error"], "the problems")
     for words in (["status"], ["bridge", "status"]):

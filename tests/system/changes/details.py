@@ -43,6 +43,16 @@ def test_each_detail_makes_a_version(site):
     check_formal(x, OLD, OTHER, "after all changes")
 
 
+def test_a_publish_without_a_condition_can_be_undone(site):
+    for content in (MINE, LONG):
+        x = Config(site)
+        done = x.change("POST", "/publish", content=content, ifVersion=None)
+        check_equal(done.version, x.version(), "the returned version")
+        undo(x, done)
+        check_formal(x, OLD, DETAILS, "after the undo")
+    check_equal(x.me.send("POST", "/v1/cs/configs", **x.key, content=MINE), (200, "true", None), "Nacos' answer")
+
+
 def test_only_a_publish_with_a_difference_enters_the_history(site):
     x = Config(site)
     version = x.version()

@@ -270,11 +270,12 @@ def test_nodes_with_other_options_for_authentication_are_reported(run):
          {("auth-differs", odd.address, "warning")}),  # the main port still needs a login
         ([*WITH_ADMIN, f"{key}={old}", f"{previous}={new}", "nacos.core.auth.console.enabled=false",
           f"nacos.console.port={odd.port + 1}"], {("auth-differs", odd.address, "error")}),
-        (WITH_ADMIN, {("token-keys-differ", x.address, "warning") for x in nodes}),
+        (WITH_ADMIN, {("token-keys-differ", x.address, "error" if x is odd else "warning") for x in nodes}),
         ([*WITH_ADMIN, f"{key}={new}"], {("token-keys-differ", odd.address, "warning")}),
         ([*WITH_ADMIN, f"{key}={new}", f"{previous}={old}"], set()),  # a step of the documented rotation
     ):
         odd.stop()
+        (odd.data / "token-key-configured").unlink(missing_ok=True)  # as on a node that never had a key
         start_all([odd], same_data=True, settings=settings)
         for node in nodes:
             wait_for(lambda x=node, wanted=expected: reported(x) == wanted, f"the problems are {expected}")

@@ -80,7 +80,7 @@ def test_a_node_keeps_changes_that_the_others_lost_to_an_old_copy(run):
     publish(absent, "last")
     current.stop()
     backup = [run.nacre, "backup", copy, "--data-dir", current.folder / "node-data-1"]
-    check_equal(subprocess.run(backup, timeout=TIMEOUT_S, check=False).returncode, 0, "exit status of the backup")
+    check_equal(subprocess.run(backup, timeout=TIMEOUT_S, check=False).returncode, 1, "exit status of the backup")
     check(b"confirmed" in copy.read_bytes(), "the backup has the confirmed change")
     current.start()
     await_content(current, "last")

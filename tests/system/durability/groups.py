@@ -46,8 +46,7 @@ def stopped_nodes_that_have_seen_data(site):
 
 def check_that_they_wait_for(keeper, *empty):
     throughout(lambda: check_no_configurations(*empty), FOUNDING_S)
-    keeper.succeed("backup", "file", "--data-dir", keeper.data)
-    keeper.succeed("restore", "file", "--replace", "--data-dir", keeper.data)
+    keeper.succeed("restore", keeper.data, "--replace", "--data-dir", keeper.data)
     keeper.start()
     await_contents([keeper, *empty], {"app": "v1"})
 

@@ -54,8 +54,7 @@ def operator_of(site, nodes, data=None):
 
 def restore_in_place(node):
     """It becomes the only member of a new group."""
-    node.succeed("backup", "file", "--data-dir", node.data)
-    node.succeed("restore", "file", "--replace", "--data-dir", node.data)
+    node.succeed("restore", node.data, "--replace", "--data-dir", node.data)
 
 
 def kill(*nodes):

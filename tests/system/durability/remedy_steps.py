@@ -95,10 +95,15 @@ class Operator:
     def run_commands(self, node):
         """Those in the quotes of the current step."""
         for command in re.findall(r'"nacre ([^"]*)"', self.words):
-            file = self.new_backup() if command.startswith("backup") else self.backups[-1]
-            words = [{"FILE": file, "HOST:PORT": node.address}.get(x, x) for x in command.split()]
-            status, text = node.command(*words, *(["--data-dir", node.data] if "--data-dir" in self.words else []))
-            check(status == 0 or (status == 1 and "--incomplete" in words), f"nacre {command}: {status} {text}")
+            if command.startswith("backup"):
+                self.new_backup()
+            values = {"FILE": self.backups and self.backups[-1], "FOLDER": node.data, "HOST:PORT": node.address}
+            words = [values.get(x, x) for x in command.split()]
+            if "--data-dir" in self.words and "--data-dir" not in words:
+                words += ["--data-dir", node.data]
+            status, text = node.command(*words)
+            may_fail = "--incomplete" in words or ("status 1 is expected" in self.words and "written: " in text)
+            check(status == 0 or (status == 1 and may_fail), f"nacre {command}: {status} {text}")
 
     def stop(self, *nodes):
         """The operator is slow, so the remaining nodes have time to do harm."""
@@ -158,8 +163,8 @@ class Operator:
         self.stop(self.it)  # the worst order: the others have no data
         self.stop(*self.others())
 
-    @step('On the node with the newest data, run "nacre backup FILE" and "nacre restore FILE --replace" with its '
-          "--data-dir, and start it")
+    @step('On the node with the newest data, run "nacre restore FOLDER --replace --data-dir FOLDER" with its data '
+          "folder, and start it")
     def restore_and_start(self):
         self.run_commands(self.it)
         self.it.launch()
@@ -182,15 +187,16 @@ class Operator:
         for node in self.them:
             node.launch(same_data=False)
 
-    @step('stop the nodes whose data is not needed, save it with "nacre backup FILE" and their --data-dir, and start '
-          "them with empty data folders")
+    @step('stop the nodes whose data is not needed, save it with "nacre backup FILE" and their --data-dir (status 1 '
+          "is expected), and start them with empty data folders")
     def save_and_empty_them(self):
         self.stop(*self.them)
         for node in self.them:
             self.run_commands(node)
         self.start_them_empty()
 
-    @step('stop it, save its data with "nacre backup FILE" and its --data-dir, and start it with an empty data folder')
+    @step('stop it, save its data with "nacre backup FILE" and its --data-dir (status 1 is expected), and start it '
+          "with an empty data folder")
     def save_and_empty_it(self):
         self.them = [self.it]
         self.save_and_empty_them()

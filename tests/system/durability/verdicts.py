@@ -51,21 +51,55 @@ def test_empty_node_that_reaches_nobody_serves_no_configurations(site):
     check(status != 0 and "use another node" in text, f"a backup of it is refused: {text}")
 
 
+def check_backup_is_written_but_fails(node, file, *way, reason=""):
+    status, text = node.command("backup", file, *way)
+    check(status == 1 and f"written: {file}" in text and "may lack the latest changes" in text and reason in text,
+          f"{file}: {status} {text}")
+    node.succeed("store", "check", file)
+
+
 def test_backup_of_a_node_that_is_cut_off_is_written_but_fails(site):
     a, b, c = cluster_with_app(site)
     here = ("--port", a.port)
-    ways = {"remote": ("--server", a.address), "port": here, "folder": (*here, "--data-dir", a.data)}
+    ways = {"remote": ("--server", a.address), "port": here, "folder": ("--data-dir", a.data),
+            "both": (*here, "--data-dir", a.data)}
     for name, way in ways.items():
         a.succeed("backup", f"connected-{name}", *way)
     site.isolate(a, (b, c))
     wait_for(lambda: a.store()["leader"] == "0", "the node has no leader")
     for name, way in ways.items():
-        status, text = a.command("backup", name, *way)
-        check(status == 1 and f"written: {name}" in text and "has no leader" in text, f"{name}: {status} {text}")
-        a.succeed("store", "check", name)
-    a.succeed("backup", "other", *here, "--data-dir", b.data)
-    a.kill()
-    a.succeed("backup", "stopped", *ways["folder"])
+        check_backup_is_written_but_fails(a, name, *way, reason="leader")
+    await_leader(b, c)
+    b.succeed("backup", "majority", "--data-dir", b.data)
+
+
+def test_backup_of_a_stopped_member_is_written_but_fails(site):
+    a, b, c = cluster_with_app(site)
+    await_leader(a, b, c)
+    a.stop()
+    publish_everywhere([b, c], "app", "v2")
+    check_backup_is_written_but_fails(a, "stopped", "--data-dir", a.data)
+    check_backup_is_written_but_fails(b, "beside-a-current-node", "--data-dir", a.data, "--port", b.port)
+    a.start()
+    wait_for(lambda: a.read("app") == (200, "v2"), "it has caught up")
+    a.succeed("backup", "returned", "--data-dir", a.data)
+
+
+def test_backup_of_a_follower_with_a_full_disk_is_written_but_fails(site):
+    a, b, c = site.cluster()
+    disk = site.add_disk(a)
+    start(a, b, c)
+    await_leader(a, b, c)
+    disk.fill()
+    for i in range(100):
+        b.publish(f"other-{i}", content_of("other"))
+    wait_for(lambda: a.store()["state"] != "current", "it knows that it lacks changes")
+    file = site.folder / "backup"
+    check_backup_is_written_but_fails(a, file, "--port", a.port, reason="not current")
+    file.unlink()
+    disk.make_room()
+    await_answer(lambda: a.read("other-99")[0], lambda x: x == 200, "it has caught up")
+    a.succeed("backup", file, "--port", a.port)
 
 
 def test_empty_node_without_a_leader_serves_no_configurations(site):

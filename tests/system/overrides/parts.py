@@ -173,6 +173,16 @@ def test_a_change_replaces_no_part_that_its_caller_has_not_seen(site):
     check_equal((site.parts()[WEIGHT]["weight"], site.parts()[DISK]), (2, before[DISK]), "both changes")
 
 
+def test_a_change_without_a_condition_returns_the_version_for_the_next_one(site):
+    node = site.open(nodes=3)
+    target = f"{OVERRIDES}?service={SERVICE}&instance={ADDRESS}&reason=slow"
+    version = node.send("PUT", f"{target}&weight=0.5").headers["Nacre-Version"]
+    check_equal(version, site.parts()[WEIGHT]["version"], "the version")
+    site.change(node=site.nodes[1], weight=2, reason="slow", ifVersion=version)
+    site.change(status=409, weight=3, reason="slow", ifVersion=version)
+    check_equal(node.send("DELETE", target).headers["Nacre-Version"], "none", "the version after a removal")
+
+
 def test_an_undo_restores_only_its_parts(site):
     site.open(nodes=3)
     site.set_all_parts(**{"for": "1h"})

@@ -12,6 +12,7 @@ from tests.harness.admin_answers import answers_of
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.nodes import AUTH_ON, Node
 from tests.harness.processes import PROCESSES
+from tests.harness.users import create_admin
 
 
 def command_of(node, user):
@@ -134,6 +135,30 @@ def run_with_tls(node, files):
         return None  # the node is still starting
     check_equal((run.returncode, run.stderr), (0, ""), "exit status and errors")
     return run
+
+
+def test_a_replaced_token_key_only_returns_on_purpose(node):
+    def status_with(token):
+        return node.request("GET", "/nacre/admin/store", accessToken=token)[0]
+
+    node.start(settings=[AUTH_ON])
+    leaked = create_admin(node)
+    node.stop()
+    for _ in range(2):  # another key may follow
+        node.environment = {"NACOS_AUTH_TOKEN": secrets.token_hex(32)}
+        node.start(same_data=True, settings=[AUTH_ON])
+        check_equal([status_with(leaked), status_with(node.await_login("nacos", "secret"))], [403, 200], "statuses")
+        node.stop()
+    node.environment = {}
+    node.launch(same_data=True, settings=[AUTH_ON])
+    wait_for(lambda: not node.runs() or node.log_text().count("node-started") > 3, "the node exits or starts")
+    check(node.process.poll(), "the node starts without the key")
+    mark = node.data / "token-key-configured"
+    said = node.log_text().splitlines()[-1]
+    check("token.secret.key" in said and said.endswith(f"delete {mark}"), said)
+    mark.unlink()
+    node.start(same_data=True, settings=[AUTH_ON])
+    check_equal(status_with(leaked), 200, "the status with the created key")
 
 
 def test_no_secret_is_shown(node):

@@ -202,6 +202,50 @@ def test_a_terminal_gets_no_control_characters_of_strangers(node):
     os.close(terminal)
 
 
+def test_forbid_fails_while_an_overlapping_permission_stays(node):
+    node.start()
+    resource = "prod:*:config/*"
+    run(node, "users", "add", "ci", text="a long password")
+
+    def actions():
+        return sorted(x.split()[-1] for x in run(node, "users", "permissions").splitlines()[1:])
+
+    run(node, "users", "allow", "ci", resource, "rw")
+    for action in ("r", "w"):
+        check(f"{resource} rw" in run(node, "users", "forbid", "ci", resource, action, status=1), "it names the grant")
+    run(node, "users", "forbid", "ci", "test:*:config/*", "w")
+    run(node, "users", "allow", "ci", resource, "r")
+    check(f"{resource} r'" in run(node, "users", "forbid", "ci", resource, "rw", status=1), "it names what stays")
+    run(node, "users", "forbid", "ci", resource, "w")
+    check_equal(actions(), ["r"], "the actions")
+    for _ in range(2):
+        run(node, "users", "forbid", "ci", resource, "r")
+    check_equal(actions(), [], "the actions in the end")
+
+
+def test_a_user_can_be_added_again_with_the_same_password(node):
+    node.start(settings=[AUTH_ON])
+    run(node, "users", "add", "tom", text="a long password")
+    run(node, "users", "allow", "tom", "public:*:*", "r")
+    token = node.await_login("tom", "a long password")
+    run(node, "users", "add", "tom", text="a long password")
+    check("exist" in run(node, "users", "add", "tom", text="another password", status=1), "the refusal")
+    check_equal(node.log_in("tom", "another password"), 403, "a login with the refused password")
+    node.get("/nacos/v1/ns/instance/list", serviceName="shop", accessToken=token)
+    for _ in range(2):
+        run(node, "users", "add", "group:ops")
+
+
+def test_a_namespace_can_be_added_again_with_the_same_details(node):
+    node.start()
+    for words in (["test"], ["prod", "Production", "--description", "for customers"]) * 2:
+        run(node, "namespaces", "add", *words)
+    before = run(node, "namespaces", "-o", "json")
+    for words in (["test", "Test"], ["test", "--description", "other"], ["prod", "Production"]):
+        check("exists already" in run(node, "namespaces", "add", *words, status=1), f"the refusal of {words}")
+    check_equal(run(node, "namespaces", "-o", "json"), before, "the namespaces")
+
+
 def test_scripts_for_users_and_contexts_can_run_twice(node):
     node.start()
     run(node, "users", "add", "tom", text="a long password")

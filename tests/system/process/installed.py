@@ -5,6 +5,7 @@ import pty
 import subprocess
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal
+from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
 from tests.harness.program import ROOT, require
 from tests.system.process.programs import WITH_OWN_MOUNTS, require_own_mounts, with_mounts, write_program
@@ -52,6 +53,42 @@ def test_commands_find_the_installed_node(node):
     check_equal(run(node, "restore", "copy", "--replace"), (0, "restored to /var/lib/nacre\n"), "restore")
     node.start(same_data=True)
     check_equal([x.name for x in (node.folder / "home").iterdir()], ["copy"], "files in the current folder")
+
+
+def test_commands_about_this_machine_need_a_choice_while_a_context_is_in_use(node):
+    install(node)
+    node.start()
+    for words in (["add", "production", f"127.0.0.1:{PORTS.take()}"], ["use", "production"]):
+        check_equal(run(node, "context", *words)[0], 0, f"exit status of context {words}")
+
+    def check_choices(*words, choices):
+        status, said = run(node, *words, text="a-password")
+        check(status == 2 and "production" in said and "--context local" in said, f"{words}: {status} {said}")
+        for choice in choices:
+            status, said = run(node, *words, *choice, text="a-password")
+            check_equal(status, 0, f"exit status of {words} with {choice}: {said}")
+            (node.folder / "home/new").unlink(missing_ok=True)
+
+    local, port, folder = ("--context", "local"), ("--port", str(node.port)), ("--data-dir", "/var/lib/nacre")
+    check_choices("password", "nacos", choices=[local, port, folder])
+    check_choices("backup", "new", choices=[local, port, folder])
+    node.stop()
+    check_choices("backup", "copy", choices=[folder])
+    check_choices("restore", "copy", "--replace", choices=[local, folder])
+    for words in (["password", "nacos"], ["restore", "copy", "--replace"]):
+        check_equal(run(node, *words, "--context", "production")[0], 2, f"exit status of {words} for another machine")
+    check_equal(run(node, "store", "check", "copy")[0], 0, "exit status of a command that names its file")
+    run(node, "context", "use", "local")
+    check_equal(run(node, "backup", "new")[0], 0, "exit status without a context")
+
+
+def test_a_backup_with_the_local_context_needs_no_running_node(node):
+    install(node)
+    node.start()
+    node.stop()
+    for file, options in (("found", []), ("named", ["--data-dir", "/var/lib/nacre"])):
+        status, said = run(node, "backup", "--context", "local", file, *options)
+        check(status == 0 and said.startswith(f"written: {file}"), f"{options}: {status} {said}")
 
 
 def test_a_restore_asks_before_it_replaces_data(node):

@@ -197,9 +197,12 @@ def test_an_interrupted_download_leaves_no_file(node):
         server.settimeout(TIMEOUT_S)
 
         def send_half():
-            with server.accept()[0] as client:
-                client.recv(64 * 1024)
-                client.sendall(b"HTTP/1.1 200 OK\r\nContent-Length: 8192\r\n\r\n" + bytes(4096))
+            while True:  # the command first asks for the state of the node
+                with server.accept()[0] as client:
+                    if COPY.encode() in client.recv(64 * 1024):
+                        client.sendall(b"HTTP/1.1 200 OK\r\nContent-Length: 8192\r\n\r\n" + bytes(4096))
+                        return
+                    client.sendall(b"HTTP/1.1 200 OK\r\nContent-Length: 2\r\nConnection: close\r\n\r\n{}")
 
         sender = threading.Thread(target=send_half)
         sender.start()

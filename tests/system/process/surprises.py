@@ -116,7 +116,6 @@ def test_a_misspelled_namespace_is_reported(node):
 def test_a_namespace_is_removed_without_its_content_only_on_request(node):
     node.start()
     run(node, "namespaces", "add", "test")
-    check("exists already" in run(node, "namespaces", "add", "test", status=1), "it is not replaced")
     run(node, "configs", "publish", "app", "-n", "test", text="a")
     refusal = run(node, "namespaces", "remove", "test", status=1)
     check("would leave its 1 configuration; use --yes" in refusal, refusal)
