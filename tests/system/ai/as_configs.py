@@ -5,7 +5,7 @@ import re
 import urllib.parse
 
 from tests.harness import web
-from tests.harness.checks import check, check_equal
+from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.nodes import AUTH_ON, CONFIGS
 from tests.harness.sdk import Sdk
 from tests.harness.users import add_user, create_admin
@@ -116,6 +116,33 @@ def test_reading_them_as_configurations_needs_both_permissions(run):
             search = request("GET", "/nacre/admin/configs/list", {"text": MARK, "inContent": "true"})
             found = search.send(node.port, token)
             check_equal("nacre-" in found[1], may_read, f"a search in the contents: {found}")
+
+
+def test_a_fuzzy_watch_only_gets_their_names_with_both_permissions(run):
+    node, stored, one, _ = start(run)
+    group = stored[0]["groupName"]
+
+    def watch(sdk, pattern):
+        body = {"groupKeyPattern": f"public>>{pattern}", "watchType": "WATCH", "initializing": True}
+        return sdk.try_to_call("ConfigFuzzyWatchRequest", body)["errorCode"]
+
+    def await_name(sdk, name):
+        """@returns all that it has received"""
+        return wait_for(lambda: name in (text := json.dumps(sdk.received())) and text, f"the watch reports {name}")
+
+    sdk = Sdk(node, one)
+    check_equal([watch(sdk, x) for x in ("*>>*", "nacre-*>>*", f"{group}>>*")], [0, 0, 403], "the answers with one permission")
+    await_name(sdk, f"{NAME}.json")
+    resources.release(node, resources.SKILLS, resources.packed(resources.skill("later")))
+    node.publish("last", "ordinary")
+    text = await_name(sdk, "last+")
+    check(not any(f"+{x['groupName']}" in text for x in stored), text)
+    sdk.close()
+
+    sdk = Sdk(node, node.token)
+    check_equal(watch(sdk, f"{group}>>*"), 0, "the answer for an administrator")
+    await_name(sdk, f"+{group}")
+    sdk.close()
 
 
 def test_changing_them_as_configurations_needs_both_permissions(run):

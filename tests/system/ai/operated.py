@@ -156,7 +156,7 @@ def test_wrong_files_publish_nothing(run):
         ("skill/tool", written(run, ai.skill("other")), "these files have the name"),
         ("skill/tool", written(run, {}), "the folder is empty"),
         ("agentspec/tool", written(run, ai.skill("tool")), "manifest.json"),
-        ("prompt/tool", written(run, {"text": "你好".encode("gbk")}) / "text", "in UTF-8"),
+        ("prompt/tool", written(run, {"text": "你好".encode("gbk")}) / "text", "Save it as UTF-8"),
         ("skill/tool", written(run, ai.skill("tool")) / "SKILL.md", "not a ZIP file"),
         ("skill/tool", written(run, ai.skill("tool", files={"app/.env": b"KEY=1"})), "app/.env may have secrets"),
     ):

@@ -22,7 +22,7 @@ UTF8_FLAG = 0x800
 UNREADABLE, INVALID = 100004, 20002
 # In GBK, the second byte of 淺 is a backslash.
 FILES = skill("pdf-tools", files={"参考/淺 说明.md": "你好\r\n".encode(), "run.sh": b"true\n", ".env.sample": b"A=1\n"})
-# A name in GBK with such a rare character is only certain if the skill mentions it.
+# A name in GBK is only certain if the skill mentions it.
 FILES["SKILL.md"] += "Read 参考/淺 说明.md.\n".encode()
 
 # --- real archives ---
@@ -156,12 +156,17 @@ def test_a_symbolic_link_is_refused(run):
 def test_a_name_with_an_uncertain_encoding_is_refused(run):
     node = started(run)
     for path, encoding in (("Übersicht.md", "cp850"), ("説明.md", "cp932"), ("淺.md", "gbk"), ("範例.md", "cp950"),
-                           ("說明.md", "cp950"), ("參考.md", "cp950")):
+                           ("說明.md", "cp950"), ("參考.md", "cp950"), ("说明.md", "gbk")):
         archive = entries(skill("a", files={path: b"x"}), encoding, system=0)
         check_refused(node, lambda: upload(node, SKILLS, archive), "UTF-8", UNREADABLE)
-    common = skill("a", files={"参考/说明.md": b"x"})
-    release(node, SKILLS, entries(common, "gbk", system=0))
-    check_equal(downloaded(node, "a"), common, "names with common Chinese characters")
+    # In the Korean code page, the first name is also valid GBK.
+    korean, chinese = (skill("a", files={x: b"x"}) for x in ("보고서.md", "参考/说明.md"))
+    korean["SKILL.md"] += "Read 보고서.md.\n".encode()
+    chinese["SKILL.md"] += "Read 参考/说明.md.\n".encode()
+    check_refused(node, lambda: upload(node, SKILLS, entries(korean, "cp949", system=0)), "UTF-8", UNREADABLE)
+    for files, archive in ((korean, packed(korean)), (chinese, entries(chinese, "gbk", system=0))):
+        release(node, SKILLS, archive)
+        check_equal(downloaded(node, "a"), files, "the files")
 
 
 def test_what_clients_would_misread_is_refused(run):

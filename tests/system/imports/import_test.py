@@ -312,6 +312,53 @@ def test_a_folder_with_two_dumps_of_one_database_is_refused(node):
         has(nacre(node, "import", folder(first, second)), "9 unchanged")
 
 
+def test_two_sql_files_of_a_folder_must_agree_on_a_content(node):
+    node.start()
+    old, new = configs_sql({"db.yaml": "url: old"}), configs_sql({"db.yaml": "url: new"})
+    for name, files in (("databases", {"nacos_dev.sql": f"USE dev; {old}", "nacos_prod.sql": f"USE prod; {new}"}),
+                        ("dates", {"a.sql": new, "a_2026-12.sql": old})):
+        folder = write(node.folder / name, files)
+        has(nacre(node, "import", folder, "--yes", status=1), *files, "db.yaml", "Keep only one")
+    check_equal(content(node, "db.yaml"), 404, "the content after the refusals")
+    nacre(node, "import", write(folder, {"a_2026-12.sql": new}), "--yes")
+    check_equal(content(node, "db.yaml"), "url: new", "the content of two files that agree")
+    nacre(node, "import", write(folder, {"db.yaml": "url: plain"}), "--yes", "--overwrite")
+    check_equal(content(node, "db.yaml"), "url: plain", "the content beside a plain file")
+    node.stop()
+
+    folder = node.folder / "databases"
+    has(fails_to_start(node, f"nacre.import.initial={folder}"), "nacos_dev.sql", "nacos_prod.sql")
+    node.start(True, [f"nacre.import.initial={folder}/nacos_dev.sql,{folder}/nacos_prod.sql"])
+    check_equal(content(node, "db.yaml"), "url: new", "the content of the later path")
+
+
+def test_both_rows_of_the_public_namespace_must_agree(node):
+    node.start()
+    first, same, other = (configs_sql({"db.yaml": f"url: {x}"}, tenant) for x, tenant in (("a", ""), ("a", "public"), ("b", "public")))
+    has(nacre(node, "import", "-", "--yes", stdin=(first + other).encode(), status=1), "db.yaml", "line 1", "line 2", "delete one")
+    has(upload(node, first + other)[1], "delete one")
+    check_equal(content(node, "db.yaml"), 404, "the content after the refusals")
+    nacre(node, "import", "-", "--yes", stdin=(first + same).encode())
+    check_equal(content(node, "db.yaml"), "url: a", "the content of two rows that agree")
+
+
+def test_both_copies_of_the_public_namespace_must_agree(node):
+    first, second = "config-data/DEFAULT_GROUP/db.yaml", "tenant-config-data/public/DEFAULT_GROUP/db.yaml"
+    write(node.folder / "node-data-1", {first: "url: a", second: "url: b"})
+    has(fails_to_start(node), "db.yaml", "tenant-config-data", "Delete one")
+    (node.data / second).unlink()
+    node.start(True)
+    check_equal(content(node, "db.yaml"), "url: a", "the content after the remedy")
+    has(nacre(node, "import", write(node.folder / "agreeing", {first: "url: a", second: "url: a"})), "1 unchanged")
+
+
+def test_a_file_without_signs_of_its_dialect_is_read_as_mysql(node):
+    node.start()
+    sql = rb"INSERT INTO config_info (data_id, content) VALUES ('a.yml', 'a: 1\nb: 2');"
+    has(nacre(node, "import", "-", "--yes", stdin=sql), "MySQL")
+    check_equal(content(node, "a.yml"), "a: 1\nb: 2", "the content")
+
+
 def test_a_folder_with_two_dumps_without_configurations_is_refused(node):
     def dump(*admins):
         return ("CREATE TABLE config_info (data_id text, group_id text, content text, tenant_id text, type text);\n"
@@ -494,8 +541,7 @@ def test_a_new_store_takes_over_the_copies_of_nacos(node):
     copies = {"config-data/DEFAULT_GROUP/app.yml": "\ufeffchanged: true", f"tenant-config-data/{DEV}/G/b": "b",
               "tenant-config-data/public/G/cipher-c": "c", "config-data/G/订单.yml": "d", "derby-data/log/x": "x"}
     write(node.folder / "node-data-1", copies)
-    write(node.folder, {"nacos.sql": scaffold()})
-    node.start(settings=["nacre.import.initial=nacos.sql"])
+    node.start()
     check_equal([content(node, "app.yml"), content(node, "b", DEV, "G"), content(node, "cipher-c", group="G")],
                 ["\ufeffchanged: true", "b", 404], "contents")
     has(problems(node)["nacos-data-unused"], "cipher-c", "订单.yml")
@@ -514,6 +560,45 @@ def test_a_new_store_takes_over_the_copies_of_nacos(node):
     has(problems(node)["nacos-data-unused"], "no configurations")
     has(nacre(node, "import", node.folder / "node-data-1", "--yes", status=10), "encrypted", "2 refused")
     check("nacos-data-unused" not in problems(node), "the warning stays")
+
+
+def test_a_first_start_does_not_choose_between_a_dump_and_the_cache(node):
+    setting, cache = "nacre.import.initial=nacos.sql", "config-data/DEFAULT_GROUP"
+    write(node.folder, {"nacos.sql": configs_sql({"db.yaml": "url: new", "added.yaml": "a: 1"}), "extra.yaml": "b: 1"})
+
+    def with_cache(**files):
+        write(node.folder / f"node-data-{node.starts + 1}", {f"{cache}/{x}.yaml": text for x, text in files.items()})
+
+    def check_contents(what, *wanted):
+        check_equal([content(node, f"{x}.yaml") for x in ("db", "added", "deleted")], list(wanted), f"the contents {what}")
+        node.stop()
+
+    with_cache(db="url: old")
+    has(fails_to_start(node, setting), "db.yaml", "nacos.sql", "cache", "nacre.import.initial", "config-data")
+    node.start(True)
+    check_contents("without the option", "url: old", 404, 404)
+
+    with_cache(db="url: new", deleted="c: 1")
+    has(fails_to_start(node, setting), "deleted.yaml", "nacos.sql", "cache")
+    shutil.rmtree(node.data / "config-data")
+    node.start(True, [setting])
+    check_contents("without the cache", "url: new", "a: 1", 404)
+
+    with_cache(db="url: new")
+    node.start(settings=[setting])
+    check_contents("of sources that agree", "url: new", "a: 1", 404)
+
+    # Only a dump shows what was deleted.
+    with_cache(db="url: old")
+    node.start(settings=["nacre.import.initial=extra.yaml"])
+    check_equal(content(node, "extra.yaml"), "b: 1", "the plain file")
+    check_contents("beside a plain file", "url: old", 404, 404)
+
+
+def test_a_first_start_imports_broken_contents_into_any_namespace(node):
+    write(node.folder, {"nacos.sql": configs_sql({"app.yml": "version: @version@"})})
+    node.start(settings=["nacre.import.initial=nacos.sql", "nacre.configs.refuse-broken=*"])
+    check_equal(content(node, "app.yml"), "version: @version@", "the content")
 
 
 def test_an_import_into_an_open_node_says_so(node):

@@ -1,9 +1,10 @@
-"""Commands can't encrypt, so they don't replace an encrypted content by accident."""
+"""Commands and nacre's own calls can't encrypt, so they don't replace an encrypted content by accident."""
 
 from tests.harness.checks import check, check_equal
-from tests.system.publishing.command import GROUP, NAMESPACE, Command, add_namespaces, key
+from tests.system.publishing.command import GROUP, NAMESPACE, ROLLOUTS, Command, add_namespaces, key
 
 SECRET, PLAIN = "cipher-aes-db.yaml", "password: plain\n"
+PUBLISH = "/nacre/admin/configs/publish"
 
 
 def stored(node, data_id):
@@ -27,6 +28,41 @@ def test_only_force_replaces_an_encrypted_content(site):
     check_equal(stored(node, SECRET), ("c2VjcmV0", "key"), "the configuration after the refusals")
     Command(node, "configs", "publish", SECRET, "--force", text=PLAIN).ends_with(0)
     check_equal(stored(node, SECRET), (PLAIN, ""), "the configuration after --force")
+
+
+def test_an_import_needs_force_to_replace_an_encrypted_content(site):
+    node = start_with_secret(site)
+    (node.folder / SECRET).write_text(PLAIN)
+    words = "import", SECRET, "--overwrite", "--yes"
+    output = Command(node, *words).ends_with(10).output
+    check("is encrypted" in output and "--force" in output, output)
+    check_equal(stored(node, SECRET), ("c2VjcmV0", "key"), "the configuration after the refusal")
+    Command(node, *words, "--force").ends_with(0)
+    check_equal(stored(node, SECRET), (PLAIN, ""), "the configuration after --force")
+
+
+def test_the_node_refuses_plain_text_in_its_own_calls(site):
+    node = start_with_secret(site)
+
+    def check_refused(path, **more):
+        status, text = node.request("POST", path, **key(SECRET), content=PLAIN, **more)
+        check(status == 400 and "is encrypted" in text and "force=true" in text, f"{path} with {more}: {status} {text}")
+
+    for path, more in ((PUBLISH, {}), (PUBLISH, {"tag": "blue"}), (ROLLOUTS, {})):
+        check_refused(path, **more)
+    node.add_user("bob", f"{NAMESPACE}:*:*")
+    node.change("PUT", "/nacre/admin/review", namespaceId=NAMESPACE)
+    check_refused("/nacre/admin/drafts")
+    node.change("DELETE", "/nacre/admin/review", namespaceId=NAMESPACE)
+    check_equal(stored(node, SECRET), ("c2VjcmV0", "key"), "the configuration after the refusals")
+
+    node.change("POST", PUBLISH, **key(SECRET), content="bmV3", encryptedDataKey="new")
+    check_equal(stored(node, SECRET), ("bmV3", "new"), "the configuration after an encrypted publish")
+    node.change("POST", PUBLISH, **key(SECRET), content=PLAIN, force="true")
+    check_equal(stored(node, SECRET), (PLAIN, ""), "the configuration after a forced publish")
+    node.publish(SECRET, "c2VjcmV0", GROUP, NAMESPACE, encryptedDataKey="key")
+    node.publish(SECRET, PLAIN, GROUP, NAMESPACE)
+    check_equal(stored(node, SECRET), (PLAIN, ""), "the configuration after Nacos' call")
 
 
 def test_a_user_who_cannot_see_the_encryption_needs_force(site):

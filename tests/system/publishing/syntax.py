@@ -13,6 +13,7 @@ from tests.system.publishing.command import GROUP, NAMESPACE, ROLLOUTS, Command,
 
 REFUSING = "nacre.configs.refuse-broken=staging,prod"
 CHECK, DRAFTS = "/nacre/admin/configs/check", "/nacre/admin/drafts"
+PUBLISH, PROMOTE = "/nacre/admin/configs/publish", "/nacre/admin/configs/promote"
 PUBLISHES = (CONFIGS, "/nacos/v2/cs/config", "/nacos/v3/admin/cs/config", "/nacos/v3/console/cs/config")
 GRPC = "ConfigPublishRequest"
 # No message may quote it.
@@ -78,6 +79,34 @@ def test_by_default_each_api_only_warns(site):
     check_equal(findings(node), {"accepted": len(ways)}, "the metric")
     wait_for(lambda: re.search(r"config-broken .*app-0\.yaml.*line 3", node.log_text()), "the log has the mistake")
     check(SECRET not in node.log_text(), "the log quotes a value")
+
+
+def test_only_force_lets_an_own_call_break_a_valid_content(site):
+    node = site.start_open()
+    for number, (old, new) in enumerate((("", ""), (PADDING, ""), ("", PADDING))):
+        data_id = f"app-{number}.yaml"
+        node.publish(data_id, VALID + old, GROUP, "prod")
+        check_refusal(post(node, PUBLISH, data_id, content=BROKEN + new), "a publish")
+        check(stored(node, data_id) == VALID + old, "a refused content is stored")
+        # Where applications lose nothing, it only warns.
+        for name, content, more in ((data_id, BROKEN + new, {"force": "true"}), (data_id, f"{BROKEN}# more\n{new}", {}),
+                                    (f"new-{number}.yaml", BROKEN + new, {})):
+            status, text, warning = post(node, PUBLISH, name, content=content, **more)
+            check(status == 200 and MISTAKE in (warning or ""), f"{name} with {more}: {status} {text} {warning}")
+            check(stored(node, name) == content, f"{name}: another content is stored")
+
+
+def test_a_broken_gray_version_needs_force_to_be_promoted(site):
+    node = site.start_open()
+    node.publish("app.yaml", VALID, GROUP, "prod")
+    check_refusal(post(node, PUBLISH, "app.yaml", content=BROKEN, tag="blue"), "a gray version")
+    check_equal(post(node, CONFIGS, "app.yaml", content=BROKEN, tag="blue")[0], 200, "the status of Nacos' call")
+    [row] = node.get("/nacre/admin/configs/list", namespaceId="prod")["configs"]
+    promotion = {"grayName": row["gray"][0]["name"], "ifVersion": f"{row['version']},{row['gray'][0]['version']}"}
+    check_refusal(post(node, PROMOTE, "app.yaml", **promotion), "the promotion")
+    check_equal(stored(node, "app.yaml"), VALID, "the content after the refusal")
+    status, text, _ = post(node, PROMOTE, "app.yaml", force="true", **promotion)
+    check_equal((status, stored(node, "app.yaml")), (200, BROKEN), f"a forced promotion: {text}")
 
 
 def test_a_namespace_refuses_in_each_api_unless_forced(site):
@@ -164,14 +193,18 @@ def test_gray_versions_rollouts_and_drafts_are_checked(site):
     check_equal((status, stored(node, "reviewed.yaml")), (200, BROKEN), f"the approval of a forced draft: {text}")
 
 
-def test_a_broken_draft_starts_no_rollout_in_any_namespace(site):
+def test_a_broken_draft_replaces_no_valid_content_in_any_namespace(site):
     node = site.start()
     add_namespaces(node, "prod")
     node.add_user("bob", "prod:*:*")
     node.publish("app.yaml", VALID, GROUP, "prod")
     node.change("PUT", "/nacre/admin/review", namespaceId="prod")
-    check_refusal(post(node, DRAFTS, "app.yaml", content=BROKEN, action="rollout"), "the draft")
-    Command(node, "drafts", "submit", "app.yaml", "--rollout", "--force", text=BROKEN).ends_with(0)
+    for action, more in (("rollout", ["--rollout"]), ("publish", [])):
+        check_refusal(post(node, DRAFTS, "app.yaml", content=BROKEN, action=action), f"a draft to {action}")
+        refusal = Command(node, "drafts", "submit", "app.yaml", *more, text=BROKEN).ends_with(1).errors
+        check(MISTAKE in refusal and "--force" in refusal, refusal)
+        Command(node, "drafts", "submit", "app.yaml", *more, "--force", text=BROKEN).ends_with(0)
+    check(MISTAKE in Command(node, "drafts", "submit", "new.yaml", text=BROKEN).ends_with(0).errors, "no warning")
 
 
 def test_commands_warn_refuse_and_check(site):
@@ -225,7 +258,61 @@ def test_commands_warn_refuse_and_check(site):
     check(len(found) == 1 and "app.yaml" in found[0], f"broken configurations: {found}")
 
 
-def test_imports_and_clones_only_report(site):
+def test_commands_read_the_text_files_of_windows(site):
+    node = site.start_open()
+    add_namespaces(node, "prod")
+
+    def run(status, *words):
+        return Command(node, *words, "file").ends_with(status)
+
+    for encoding in ("utf-8-sig", "utf-16"):
+        for extension, text in (("properties", "server.port=9000\r\n"), ("json", '{"名": 1}'), ("yaml", VALID)):
+            data_id = f"{encoding}.{extension}"
+            (node.folder / "file").write_bytes(text.encode(encoding))
+            run(0, "configs", "check", data_id)
+            run(0, "configs", "publish", data_id)
+            check_equal(stored(node, data_id), text, data_id)
+    for data, reason in (("home=C:\\users".encode("utf-16"), "line 1"), ("名=1".encode("gbk"), "Save it as UTF-8")):
+        (node.folder / "file").write_bytes(data)
+        errors = run(1, "configs", "publish", "refused.properties").errors
+        check(reason in errors and stored(node, "refused.properties") is None, errors)
+    node.publish("marked.properties", "\ufeffa=1", GROUP, "prod")
+    check_equal(stored(node, "marked.properties"), "\ufeffa=1", "the content after Nacos' call")
+
+
+def test_a_draft_has_no_byte_order_mark(site):
+    node = site.start()
+    add_namespaces(node, "prod")
+    node.add_user("bob", "prod:*:*")
+    node.change("PUT", "/nacre/admin/review", namespaceId="prod")
+    Command(node, "drafts", "submit", "app.properties", text="\ufeffa=1").ends_with(0)
+    [draft] = node.get(DRAFTS)["drafts"]
+    check_equal(node.get(f"{DRAFTS}/comparison", id=draft["id"])["proposed"]["content"], "a=1", "the proposed content")
+
+
+def test_an_import_needs_force_where_a_broken_content_does_harm(site):
+    node = site.start_open(REFUSING)
+    add_namespaces(node, "prod", "test")
+    folder = node.folder / "repository"
+    folder.mkdir()
+    for name, content in (("orders.yaml", BROKEN), ("new.yaml", BROKEN), ("mended.yaml", VALID), ("still.yaml", BROKEN)):
+        (folder / name).write_text(content)
+    for name, content in (("orders.yaml", VALID), ("mended.yaml", BROKEN), ("still.yaml", f"{BROKEN}# more\n")):
+        node.publish(name, content, GROUP, "test")
+
+    def imports(namespace, status, *more):
+        """@returns the contents of orders, new, mended and still"""
+        output = Command(node, "import", folder, "--overwrite", "--yes", *more, namespace=namespace).ends_with(status).output
+        check(MISTAKE in output and SECRET not in output and ("add --force" in output) == bool(status), output)
+        return [stored(node, f"{x}.yaml", namespace) for x in ("orders", "new", "mended", "still")]
+
+    check_equal(imports("test", 10), [VALID, BROKEN, VALID, BROKEN], "the contents in an ordinary namespace")
+    check_equal(imports("prod", 10), [None, None, VALID, None], "the contents where broken ones are refused")
+    for namespace in ("test", "prod"):
+        check_equal(imports(namespace, 0, "--force"), [BROKEN, BROKEN, VALID, BROKEN], f"the contents of {namespace} with --force")
+
+
+def test_imports_and_clones_of_nacos_only_report(site):
     node = site.start_open(REFUSING)
     add_namespaces(node, "prod", "staging")
 
@@ -241,11 +328,6 @@ def test_imports_and_clones_only_report(site):
     config_id = node.get("/nacos/v3/admin/cs/config", **key("zipped.yaml"))["data"]["id"]
     copies = json.dumps([{"configId": config_id, "targetDataId": "cloned.yaml"}])
     check_report(ask(node, f"{CLONE}?namespaceId=staging", copies, JSON), "cloned.yaml", "staging")
-
-    configs = json.dumps({"configs": [{**key("imported.yaml"), "content": BROKEN}]})
-    [step] = json.loads(ask(node, "/nacre/admin/import", configs, JSON)[1])["steps"]
-    check(step["action"] == "add" and "line 3" in step["reason"] and SECRET not in step["reason"], f"{step}")
-    check_equal(stored(node, "imported.yaml"), BROKEN, "imported.yaml")
 
 
 def test_a_way_back_is_never_refused(site):

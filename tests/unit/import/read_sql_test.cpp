@@ -217,15 +217,18 @@ TEST_CASE("any other change of a table that matters is an error with its line") 
         != std::string::npos);
 }
 
-TEST_CASE("duplicates follow their statements, and the newer copy of a public row counts") {
+TEST_CASE("duplicates follow their statements") {
   auto second = " config_info (data_id, group_id, content) VALUES ('a', 'G', 'y')"s;
   CHECK(contents_of(row("'x'") + "REPLACE INTO" + second)["a"] == "y");
   CHECK(contents_of(row("'x'") + "INSERT IGNORE INTO" + second)["a"] == "x");
   CHECK(contents_of(row("'x'") + "INSERT INTO" + second + " ON CONFLICT DO NOTHING")["a"] == "x");
-  auto set = read("INSERT INTO config_info (data_id, content, tenant_id, gmt_modified) VALUES "
-                  "('a', 'new', '', '2025-02-01'), ('a', 'old', 'public', '2025-01-01');");
-  CHECK(set->configs.at({"public", "DEFAULT_GROUP", "a"}).content == "new");
-  CHECK(set->notes.size() == 1);
+}
+
+TEST_CASE("the two rows of a public configuration must have the same content") {
+  auto start = "INSERT INTO config_info (data_id, tenant_id, gmt_modified, content) VALUES\n"
+               "('a', '', '2025-02-01', 'x'),\n('a', 'public', '2025-01-01', "s;
+  CHECK(contents_of(start + "'x');") == contents{{"a", "x"}});
+  CHECK(error_of(start + "'y');").contains("has another content than in line"));
 }
 
 TEST_CASE("the tables of applications are not taken for those of Nacos") {

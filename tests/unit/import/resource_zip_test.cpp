@@ -10,7 +10,7 @@ using namespace nacre;
 
 TEST_CASE("names from Chinese Windows are GBK, also those that look like UTF-8") {
   const std::string folder = "\xCD\xBC\xC6\xAC";
-  auto archive = test::zip_of({{"SKILL.md", "---\nname: a\ndescription: b\n---\nc"},
+  auto archive = test::zip_of({{"SKILL.md", "---\nname: a\ndescription: b\n---\n图片/说明.png"},
                                {folder + "/a.png", ""},
                                {folder + "\\\xCB\xB5\xC3\xF7.png", ""},
                                {"参考.md", ""}});
