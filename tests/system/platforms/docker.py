@@ -63,11 +63,11 @@ def check_no_warning(log):
 
 
 def run_and_restore(docker):
-    _, start, probe, set_password = blocks_in("start/container.md", "Build and run")[0].replace("\\\n", "").splitlines()
+    start, set_password = blocks_in("start/container.md", "Build and run")[1].replace("\\\n", "").splitlines()
     back_up, restore, _ = blocks_in("start/container.md", "Restore a backup")
     with docker.removing("docker rm -f nacre || true; docker volume rm nacre-data"):
         docker.run(start)
-        docker.repeat_until_success(probe.replace("localhost", f"-f -m 10 {docker.host}"))
+        docker.repeat_until_success(f"curl -f -m 10 {docker.host}:8080/v3/console/health/readiness")
         docker.run(f"echo {docker.password} | {set_password.replace(' -it ', ' -i ')}")
         check_equal(docker.run("docker exec nacre nacre status").splitlines()[0], "The node is healthy.", "the status")
         check_no_warning(docker.run("docker logs nacre"))
