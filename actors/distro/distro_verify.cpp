@@ -20,6 +20,7 @@ constexpr std::size_t summary_bytes = 32;
 constexpr milliseconds listing_interval{50};
 /// Number of records that a comparison lists of buckets that may differ only for a moment.
 constexpr std::size_t early_records_max = 50'000;
+constexpr int left_out_max = 2;
 
 } // namespace
 
@@ -31,8 +32,11 @@ void distro_verify_state::start(node_context_ptr ctx, cluster_peer_ptr other) {
 
 void distro_verify_state::on(const caf::tick_atom&) {
   self->delayed_send(self, context->options.cluster.verify_interval, caf::tick_atom_v);
-  if (!context->cluster->has_backlog(context->clock.steady())) // it would find what is on its way
-    send_digests();
+  // It would find what is on its way. But changes may never pause, and losses need their repair.
+  if (context->cluster->has_backlog(context->clock.steady()) && ++left_out <= left_out_max)
+    return;
+  left_out = 0;
+  send_digests();
 }
 
 void distro_verify_state::on(const link_state& msg) {

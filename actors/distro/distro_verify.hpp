@@ -43,6 +43,8 @@ private:
   std::deque<std::uint32_t> to_list;
   /// The next listing waits until this one has arrived.
   steady_time long_listing_sent = never;
+  /// Comparisons that were left out in a row.
+  int left_out = 0;
   alarm timer;
 };
 

@@ -165,4 +165,24 @@ TEST_CASE("simulation: a burst of registrations crosses each slow link once") {
     slow_seeds / 2);
 }
 
+TEST_CASE("simulation: members go on comparing their records while long batches never pause") {
+  slow_cluster x(1);
+  auto owner = x.connect(x.leader);
+  auto comparisons = [&] {
+    auto& peers = x.nodes[x.follower].context->cluster->peers;
+    return peers.find(x.nodes[x.third].address)->counters.verifies.load();
+  };
+  auto before = comparisons();
+  for (int second = 0; second < 35; ++second, x.run(1s)) {
+    instance_list all(100);
+    for (int port = 1; auto& one : all) {
+      one.ip = "10.1.0.1";
+      one.port = port++;
+      one.metadata = {{"text", std::to_string(second) + std::string(kilobyte - 10, 'm')}};
+    }
+    x.publish(owner, "busy", std::move(all));
+  }
+  CHECK(comparisons() - before >= 2);
+}
+
 TEST_SUITE_END();
