@@ -36,8 +36,8 @@ struct progress {
   bool waits = false;
   /// In `probe`: the last entry of that request.
   std::uint64_t probed = 0;
-  /// In `state`: the latest heartbeat before that request. An answer to a later one shows its loss.
-  std::uint64_t chunk_round = 0;
+  /// The latest heartbeat before that request. An answer to a later one shows its loss.
+  std::uint64_t request_round = 0;
   /// When the member last answered (§6.2).
   steady_time heard = never;
   /// The latest heartbeat that the member answered.

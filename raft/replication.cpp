@@ -199,6 +199,7 @@ void core::send_append(member_id to, progress& x, bool with_entries) {
       ++x.in_flight;
     } else {
       x.waits = true;
+      x.request_round = round_;
       x.probed = previous + request.entries.size();
     }
   }
@@ -212,7 +213,7 @@ void core::send_chunk(member_id to, progress& x) {
     x.state_bytes = 0;
   }
   x.waits = true;
-  x.chunk_round = round_;
+  x.request_round = round_;
   auto& bytes = *offered_->bytes;
   // The answer to the last part waits for the disk, and heartbeats overtake it. So that part may be
   // repeated, and is short.
@@ -237,9 +238,11 @@ void core::on(const message& from, const append_answer& x) {
   if (!heard)
     return;
   auto& to = *heard;
-  if (to.how == progress::state::state && x.round > to.chunk_round)
+  // Only the entries of a probe show such a member that it has diverged.
+  bool is_ahead = x.index > log_.last_index();
+  if ((to.how == progress::state::state || is_ahead) && x.round > to.request_round)
     to.waits = false;
-  if (x.index > log_.last_index()) // see `has_diverged`
+  if (is_ahead)
     return;
   // The member has lost confirmed entries, because it runs on an old copy of its disk. Only the
   // answer to a later heartbeat proves that; other rejections of such entries may just be late.
