@@ -15,10 +15,11 @@ def last_words(node, *settings):
     with contextlib.ExitStack() as taken:
         for offset in (0, 1000, 1001):
             taken.enter_context(socket.create_server(("0.0.0.0", node.port + offset)))
+        earlier = node.log_text()
         node.launch(settings=settings)
         check_equal(PROCESSES.wait(node.process, TIMEOUT_S), 1, f"exit status with {settings}")
     check_equal(list(node.data.glob("*")), [], f"files in the data folder with {settings}")
-    return node.log_text().splitlines()[-1]
+    return node.log_text().removeprefix(earlier)
 
 
 def member(world, *options):
@@ -31,6 +32,7 @@ def check_exits(node, reason, *settings):
     said = last_words(node, *settings)
     check(reason in said, f"{reason} is not named: {said}")
     check_remedy(said, "the error")
+    check(f"    {AUTH_ON}" in said.splitlines(), f"there is no line to paste: {said}")
 
 
 def test_a_node_exits_if_it_listens_for_others(world):

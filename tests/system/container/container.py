@@ -37,7 +37,7 @@ class Container:
         self.log = log
         self.user = None
         self.read_only = False
-        self.volumes = []
+        self.volumes = {}  # the source of each folder; `None` for a tmpfs
         self.tmp = None  # a folder that becomes /tmp
         self.process = None
         (self.home / "bin").mkdir(parents=True)
@@ -66,9 +66,14 @@ class Container:
         place.parent.mkdir(parents=True, exist_ok=True)
         if text is None:
             place.mkdir()
-            self.volumes.append(path)
+            self.volumes[path] = place
         else:
             place.write_text(text)
+
+    def mount_volume(self, path, source):
+        """A folder that outlasts the container, or a tmpfs for `None`."""
+        self.mount(path)
+        self.volumes[path] = source
 
     def enter(self):
         self.host.enter()
@@ -79,8 +84,11 @@ class Container:
         for file in (self.folder / "etc").iterdir():
             bind(file, f"/etc/{file.name}")
         bind(self.folder / "home", "/home")
-        for path in self.volumes:
-            bind(self.home / path, f"/home/nacos/{path}")
+        for path, source in self.volumes.items():
+            if source:
+                bind(source, f"/home/nacos/{path}")
+            else:
+                system_call("mount", b"tmpfs", f"/home/nacos/{path}".encode(), b"tmpfs", 0, None)
         if self.read_only:
             make_read_only("/home")
         if self.tmp:

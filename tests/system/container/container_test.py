@@ -1,11 +1,9 @@
 """Starts nacre like the container image does, with the variables, mounts and probes that the examples
 for Nacos' image use: Compose files, Kubernetes manifests, the Helm chart and the operator.
 examples.json has the values. Each example gets one more line, NACOS_AUTH_ENABLE=false, unless it is `unchanged`,
-and a volume for its data, unless it has `no_volume`."""
+and a volume for its data, unless it has `no_volume`. refusals_test.py starts them without these additions."""
 
-import json
 import os
-import pathlib
 import re
 import signal
 import socket
@@ -17,9 +15,8 @@ from tests.harness.not_judged import not_judged
 from tests.harness.program import main
 from tests.harness.report import Report
 from tests.system.container.container import NACOS_ID, START, Container
-from tests.system.container.startup import OPTIONS, READINESS, STARTUP, TIMEOUT_S, has_several_users, request
+from tests.system.container.startup import EXAMPLES, OPTIONS, READINESS, STARTUP, TIMEOUT_S, has_several_users, request
 
-EXAMPLES = pathlib.Path(__file__).with_name("examples.json")
 SERVICE = "/nacos/v1/ns/instance"
 PUBLISH = "dataId=a&group=G&groupName=G&content=1"
 
@@ -90,6 +87,7 @@ class Example:
                 eventually(lambda: (container.home / "logs/nacre.log").stat().st_size, TIMEOUT_S, "the log has lines")
             wanted = self.values.get("log", "")
             eventually(lambda: re.search(wanted, container.output()), TIMEOUT_S, f"the log has {wanted}")
+            check("nacre import" not in container.output(), "the log advises an import")
             # Commands know the variables of the container, but not those of the start script.
             services = container.execute(["nacre", "services"])
             check(re.search(r"^s\b", services, re.M), f"nacre services: {services}")
@@ -101,9 +99,7 @@ class Example:
     def check_refusal(self):
         for container in self.containers:
             check(container.process.wait(TIMEOUT_S) != 0, "the container must stop with an error")
-            text = container.output().strip()
-            last = text.splitlines()[-1] if text else ""
-            check(re.search(self.values["stops"], last), f"the last line is {last!r}")
+            check(re.search(self.values["stops"], container.output()), f"the output is {container.output()!r}")
             if self.values.get("unchanged"):
                 check_equal([*(container.home / "data").iterdir()], [], "files in the data folder")
 
@@ -153,7 +149,7 @@ def test(run):
         not_judged("the users of containers, and files that they can't read: needs root")
     examples = [
         Example(run, network, name, values)
-        for name, values in json.loads(EXAMPLES.read_text()).items()
+        for name, values in EXAMPLES.items()
         if not run.options.names or any(x in name for x in run.options.names)
         if "unreadable" not in values or has_several_users()  # root can read everything
     ]

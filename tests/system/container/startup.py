@@ -1,11 +1,13 @@
 """How the tests start a node in a container, and reach it."""
 
+import json
 import pathlib
 
 from tests.harness import web
 from tests.harness.program import ROOT
 
 STARTUP = ROOT / "packaging/container/docker-startup.sh"
+EXAMPLES = json.loads(pathlib.Path(__file__).with_name("examples.json").read_text())
 TIMEOUT_S = 300
 # The tests register addresses that don't exist.
 OPTIONS = ["--set", "nacre.health.denied-networks=0.0.0.0/0,::/0"]

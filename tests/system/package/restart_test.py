@@ -1,29 +1,16 @@
 """The script with which the Debian packages and the rpm restart a running node after an upgrade."""
 
-import os
-import subprocess
 import sys
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
-from tests.harness.nodes import start_all
-from tests.harness.program import ROOT, main
+from tests.harness.nodes import AUTH_OFF, AUTH_ON, start_all
+from tests.harness.program import main
+from tests.system.package.restart_script import DOOMED, KEPT, PUBLISHED_KEY, RESTARTED, TOKEN_KEY, upgrade
 
-RESTARTED, KEPT = "the command has run", "NOT restarted"
 # Each drain waits this long.
 SETTINGS = ["nacre.drain.notice-ms=500"]
-
-
-def upgrade(run, port, command=("echo", RESTARTED), properties=""):
-    """@returns the output of the script"""
-    folder = run.new_folder("machine")
-    (folder / "nacre").symlink_to(run.nacre)
-    (folder / "properties").write_text(f"server.port={port}\n{properties}")
-    variables = {"PATH": f"{folder}:{os.environ['PATH']}", "HOME": folder, "NACRE_CONFIG": folder / "properties"}
-    done = subprocess.run([ROOT / "packaging/restart-service", *command], env=variables, cwd=folder, text=True,
-                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=2 * TIMEOUT_S, check=False)
-    check_equal(done.returncode, 0, f"exit status, with the output {done.stdout}")
-    return done.stdout
+SHORT_SECRET = "nacos.core.auth.server.identity.key=serverIdentity\nnacos.core.auth.server.identity.value=security"
 
 
 def cluster(run, count):
@@ -63,6 +50,22 @@ def test_a_node_that_its_cluster_needs_keeps_running(run):
 def test_a_node_that_would_not_start_again_keeps_running(run):
     node = cluster(run, 3)[0]
     check_kept(node, upgrade(run, node.port, properties="server.prot=1"), "unknown key 'server.prot'")
+
+
+def test_a_node_whose_published_key_would_be_refused_keeps_running(run):
+    nodes = cluster(run, 3)
+    members = f"nacos.member.list={','.join(x.address for x in nodes)}"
+    for lines in ([AUTH_ON, f"{TOKEN_KEY}={PUBLISHED_KEY}"],
+                  [AUTH_ON, f"nacre.auth.previous-token-secret-key={PUBLISHED_KEY}"],
+                  [AUTH_OFF, members, SHORT_SECRET, f"{TOKEN_KEY}={PUBLISHED_KEY}"]):
+        check_kept(nodes[0], upgrade(run, nodes[0].port, properties="\n".join(lines)), DOOMED)
+
+
+def test_a_node_that_ignores_its_published_key_restarts(run):
+    node = run.node()
+    node.start()
+    properties = f"{AUTH_OFF}\n{SHORT_SECRET}\n{TOKEN_KEY}={PUBLISHED_KEY}"
+    check_equal(upgrade(run, node.port, properties=properties), f"{RESTARTED}\n", "output")
 
 
 def test_a_node_without_others_restarts(run):

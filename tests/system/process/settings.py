@@ -77,15 +77,18 @@ def test_settings_of_a_database_stop_a_new_node_until_it_has_a_dump(node):
     for variables, settings in (
         ({"SPRING_DATASOURCE_PLATFORM": "mysql"}, []),
         ({}, ["spring.sql.init.platform=postgresql"]),
+        ({}, ["nacos.plugin.datasource-dialect.type=mysql"]),
         ({"MYSQL_SERVICE_DB_NAME": "nacos"}, []),
     ):
         node.environment = variables
         node.launch(same_data=True, settings=settings)
         wait_for(lambda: not node.runs() or "node-started" in node.log_text(), "the node exits or starts")
         check_equal(node.process.poll(), 1, f"exit status with {variables} {settings}")
-        said = node.log_text().splitlines()[-1]
+        said, pasted = node.log_text().splitlines()[-2:]
         check("a database of Nacos" in said and "nacre.import.initial" in said, said)
-    for settings in ([import_of_a_dump(node)], []):
+        check(not node.data.exists(), f"the node has a data folder with {variables} {settings}")
+    import_of_a_dump(node)
+    for settings in ([pasted.strip()], []):
         node.start(same_data=True, settings=settings)
         check_equal(node.request("GET", CONFIGS, dataId="a", group="G"), (200, "imported"), f"a read with {settings}")
         node.stop()
@@ -94,6 +97,7 @@ def test_settings_of_a_database_stop_a_new_node_until_it_has_a_dump(node):
 def test_settings_of_the_embedded_database_start_a_new_node(node):
     for variables in (
         {"SPRING_DATASOURCE_PLATFORM": "derby"},
+        {"SPRING_DATASOURCE_PLATFORM": "embedded"},
         {"SPRING_DATASOURCE_PLATFORM": ""},
         {"MYSQL_SERVICE_DB_NAME": "nacos", "EMBEDDED_STORAGE": "embedded"},
         {"MYSQL_SERVICE_DB_NAME": "nacos", "MODE": "standalone"},

@@ -32,4 +32,21 @@ TEST_CASE("a digit that is left over at the end of a key is ignored, as in Nacos
   CHECK(decode_token_key(digits + 'Q') == decode_token_key(digits));
 }
 
+TEST_CASE("published keys for tokens are known in plain text, in Base64, and in other lengths") {
+  for (auto key : public_token_keys)
+    CHECK(is_public_token_key(key));
+  for (auto* key : {"VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg=",
+                    "VGhpc0lzQ3VzdG9tU2VjcmV0S2V5MEluSXRzVmVyeVNhZmU=",
+                    "VGhpc0lzQ3VzdG9tU2VjcmV0S2V5MEluSXRzVmVyeVNhZmUK", // from echo
+                    "U2VjcmV0S2V5MDEyMzQ1Njc4OTAxMjM0NTY3ODkwMTI=",
+                    "SecretKey0123456789012345678901234567890123456789"})
+    CHECK_MESSAGE(is_public_token_key(key), key);
+}
+
+TEST_CASE("a home-made key for tokens may contain words of the published ones") {
+  for (auto* key : {"", "SecretKeyOfTheShop7f3a9c1e5b8d2046a1c3e5f7b9d0",
+                    "U2VjcmV0S2V5T2ZUaGVTaG9wN2YzYTljMWU1YjhkMjA0Ng=="})
+    CHECK_MESSAGE(!is_public_token_key(key), key);
+}
+
 TEST_SUITE_END();

@@ -305,6 +305,12 @@ TEST_CASE_FIXTURE(in_folder, "settings of authentication are checked only if it 
   CHECK(load_text(on, {{"NACOS_AUTH_ADMIN_ENABLE", "false"}}).values.access.admin_enabled == false);
 }
 
+TEST_CASE_FIXTURE(in_folder, "a refused key for tokens has the name that the user has set") {
+  for (std::string name : {"NACOS_AUTH_TOKEN", "NACOS_PLUGIN_AUTH_NACOS_TOKEN_SECRET_KEY"})
+    CHECK(load_error({}, {{"NACOS_AUTH_ENABLE", "true"}, {name, "c2hvcnQ="}})
+            .starts_with(name + " is not a Base64 string"));
+}
+
 TEST_CASE_FIXTURE(in_folder, "the three secrets of Nacos 3 protect the admin API and the console") {
   const std::string own_key = "dG9rZW4ga2V5IGZvciB0ZXN0cywgMzIgYnl0ZXMgb3IgbW9yZQ==";
   auto access_with = [&](const std::string& key, const std::string& text = "") {

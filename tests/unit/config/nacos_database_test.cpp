@@ -4,8 +4,6 @@
 
 #include <doctest/doctest.h>
 
-#include <algorithm>
-
 TEST_SUITE_BEGIN("database of Nacos");
 
 using namespace nacre;
@@ -14,48 +12,66 @@ using namespace nacre::test;
 namespace {
 
 struct loaded_in_folder : in_folder {
-  /// The warning about the database, or an empty text.
-  std::string warning(std::string_view text, const environment& variables = {}) const {
-    auto lines = load_text(text, variables).warnings;
-    auto found = std::find_if(lines.begin(), lines.end(), [](const std::string& line) {
-      return line.starts_with("Nacos keeps your configurations in ");
-    });
-    return found == lines.end() ? "" : *found;
+  /// The settings that name a database, or an empty text.
+  std::string named(std::string_view text, const environment& variables = {}) const {
+    return load_text(text, variables).values.database_settings;
   }
 };
 
 } // namespace
 
-TEST_CASE_FIXTURE(loaded_in_folder,
-                  "a warning says how configurations get here from the database of Nacos") {
-  auto text = warning("spring.datasource.platform=mysql");
-  CHECK(text.find("in MySQL, which nacre doesn't read") != text.npos);
-  CHECK(text.find("nacre import FILE") != text.npos);
-  CHECK(warning("spring.sql.init.platform=postgresql").find("a database") != text.npos);
-  CHECK(!warning("", {{"SPRING_DATASOURCE_PLATFORM", "mysql"}}).empty());
+TEST_CASE_FIXTURE(loaded_in_folder, "a database is named by the settings that the user has set") {
+  for (std::string key : {"spring.datasource.platform", "spring.sql.init.platform",
+                          "nacos.plugin.datasource-dialect.type"}) {
+    CHECK(named(key + "=mysql") == key);
+    CHECK(named(key + "=postgresql") == key);
+  }
+  for (std::string name : {"SPRING_DATASOURCE_PLATFORM", "NACOS_PLUGIN_DATASOURCE_DIALECT_TYPE"})
+    CHECK(named("", {{name, "mysql"}}) == name);
+  CHECK(named("spring.sql.init.platform=mysql", {{"MYSQL_SERVICE_DB_NAME", "nacos"}})
+        == "spring.sql.init.platform, MYSQL_SERVICE_DB_NAME");
 }
 
 TEST_CASE_FIXTURE(loaded_in_folder, "the settings of Nacos' container image may name no database") {
-  for (std::string image : {"spring.sql.init.platform=${SPRING_DATASOURCE_PLATFORM:}",
-                            "spring.datasource.platform=${SPRING_DATASOURCE_PLATFORM:\"\"}"}) {
-    CHECK(warning(image) == "");
-    CHECK(!warning(image, {{"SPRING_DATASOURCE_PLATFORM", "mysql"}}).empty());
+  for (std::string image :
+       {"spring.sql.init.platform=${SPRING_DATASOURCE_PLATFORM:}",
+        "spring.datasource.platform=${SPRING_DATASOURCE_PLATFORM:\"\"}",
+        "nacos.plugin.datasource-dialect.type=${SPRING_DATASOURCE_PLATFORM:}"}) {
+    CHECK(named(image) == "");
+    CHECK(named(image, {{"SPRING_DATASOURCE_PLATFORM", "mysql"}})
+            .contains("SPRING_DATASOURCE_PLATFORM"));
   }
-  CHECK(warning("spring.datasource.platform=derby") == "");
-  CHECK(warning("spring.datasource.platform=${UNKNOWN}") == "");
+  CHECK(named("spring.datasource.platform=${UNKNOWN}") == "");
+}
+
+TEST_CASE_FIXTURE(loaded_in_folder, "the embedded storage of Nacos is no database") {
+  for (std::string kind : {"derby", "Derby", "embedded", "EMBEDDED"}) {
+    CHECK(named("", {{"SPRING_DATASOURCE_PLATFORM", kind}}) == "");
+    CHECK(named("db.url.0=jdbc:mysql://db/nacos\nspring.sql.init.platform=" + kind) == "");
+  }
+}
+
+TEST_CASE_FIXTURE(loaded_in_folder, "the type of database of Nacos 3.3 wins over the older keys") {
+  const std::string type = "nacos.plugin.datasource-dialect.type=";
+  CHECK(named(type + "derby\nspring.sql.init.platform=mysql") == "");
+  CHECK(named(type + "mysql\nspring.sql.init.platform=derby") != "");
+  CHECK(named(type + "\nspring.sql.init.platform=mysql") == "spring.sql.init.platform");
 }
 
 TEST_CASE_FIXTURE(loaded_in_folder, "a cluster of Nacos uses MySQL if it is configured") {
   environment manifest{{"MYSQL_SERVICE_DB_NAME", "nacos"}};
-  CHECK(!warning("", manifest).empty());
-  CHECK(!warning("db.url.0=jdbc:mysql://${HOST:db}/nacos").empty());
-  CHECK(warning("db.url.0=jdbc:mysql://${MYSQL_SERVICE_HOST}/nacos") == "");
+  CHECK(named("", manifest) == "MYSQL_SERVICE_DB_NAME");
+  for (std::string key : {"db.url.0", "nacos.plugin.datasource.db.url.0"}) {
+    CHECK(named(key + "=jdbc:mysql://${HOST:db}/nacos") == key);
+    CHECK(named(key + "=jdbc:mysql://${MYSQL_SERVICE_HOST}/nacos") == "");
+    CHECK(named(key + "=jdbc:mysql://db/nacos", {{"MODE", "standalone"}}) == "");
+  }
   // Kubernetes sets this variable if there is a service called mysql.
-  CHECK(warning("", {{"MYSQL_SERVICE_HOST", "10.0.0.1"}}) == "");
+  CHECK(named("", {{"MYSQL_SERVICE_HOST", "10.0.0.1"}}) == "");
   manifest["EMBEDDED_STORAGE"] = "embedded";
-  CHECK(warning("", manifest) == "");
+  CHECK(named("", manifest) == "");
   manifest = {{"MYSQL_SERVICE_DB_NAME", "nacos"}, {"MODE", "standalone"}};
-  CHECK(warning("", manifest) == "");
+  CHECK(named("", manifest) == "");
 }
 
 TEST_SUITE_END();
