@@ -84,9 +84,9 @@ TEST_CASE("commands about this machine have the options of a node, before or aft
   CHECK(command_in({"--replace", "restore", "copy"}) == "restore");
   CHECK(command_in({"--data-dir", "a", "--help", "restore"}) == "");
   CHECK(parsed_line({"backup", "copy", "--port", "1"}).node.flags.at("--port") == "1");
-  auto remote = parsed_line({"backup", "copy", "--port", "1", "--context=local"});
-  CHECK(remote.values.at("--port") == "1");
-  CHECK(remote.node.flags.empty());
+  auto local = parsed_line({"backup", "copy", "--port", "1", "--context=local"});
+  CHECK(local.node.flags.at("--port") == "1");
+  CHECK(parsed_line({"backup", "copy", "--context", "prod"}).values.at("--context") == "prod");
 }
 
 TEST_CASE("wrong usage is refused with a reason") {
