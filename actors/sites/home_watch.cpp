@@ -55,9 +55,12 @@ std::string home_watch::take(const json_value& answer,
   auto parts = answer["groups"].elements();
   if (parts.size() > asked.size())
     return "its answer is not a list of groups";
+  auto homes = node_->sites.mirrors.get();
   for (auto i = asked.begin(); auto& part : parts) {
     const auto& group = i++->first;
-    if (other_role(part).accepts_changes && part["tookOverFromYou"].boolean() == true)
+    auto moved = part["tookOverFromYou"].text();
+    if (other_role(part).accepts_changes
+        && (moved == "group" || (moved == "namespace" && homes->follows_namespace(group))))
       found_[group] = {client.site().name, answer["store"].text()};
     else
       found_.erase(group);

@@ -103,7 +103,9 @@ bool mirror_state::may_be_taken_over(const config_group& x, const std::string& s
     auto found = former_homes.find(group);
     return found != former_homes.end() && found->second == site;
   };
-  return !setting_of(x) && follows_namespace(x) && !was_there(x) && !was_there(x.whole_namespace());
+  // Providers could not start if their groups were read-only.
+  return !setting_of(x) && !was_there(x) && !was_there(x.whole_namespace())
+         && !is_written_by_providers(x.group);
 }
 
 std::optional<std::string> mirror_state::refusal_of(const config_key& key) const {

@@ -221,8 +221,8 @@ struct mirror_state {
   const group_past* past_of(const config_group& x) const;
   /// Whether the home of its namespace applies to a group without an entry.
   bool follows_namespace(const config_group& x) const;
-  /// Whether this site is the home, has not chosen that for this very group, and hasn't itself
-  /// taken the group over from that site. Never true for the groups that providers write.
+  /// Whether this site is the home, and hasn't itself taken the group over from that site. Never
+  /// true for the groups that providers write.
   bool may_be_taken_over(const config_group& x, const std::string& site) const;
   /// Why this configuration can't be changed here. Nothing if it can.
   std::optional<std::string> refusal_of(const config_key& key) const;

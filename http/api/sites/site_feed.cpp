@@ -99,9 +99,9 @@ std::shared_ptr<const group_listing> listing_for_followers(node_context& node,
   return names;
 }
 
-/// Whether an operator has moved the home here, away from the site with this store.
-bool took_over_from(const node_context& node, const mirror_state& homes, const config_group& group,
-                    std::string_view store) {
+/// What an operator has moved here, away from the site with this store. Empty if nothing.
+std::string_view took_over_from(const node_context& node, const mirror_state& homes,
+                                const config_group& group, std::string_view store) {
   auto sites = node.sites.table.view.get();
   auto was_there = [&](const config_group& x) {
     auto former = homes.former_homes.find(x);
@@ -112,9 +112,11 @@ bool took_over_from(const node_context& node, const mirror_state& homes, const c
     return (site && site->store == store)
            || (past && !past->stores.empty() && past->stores.back() == store);
   };
-  return !store.empty()
-         && (was_there(group)
-             || (homes.follows_namespace(group) && was_there(group.whole_namespace())));
+  if (store.empty())
+    return {};
+  if (was_there(group))
+    return "group";
+  return homes.follows_namespace(group) && was_there(group.whole_namespace()) ? "namespace" : "";
 }
 
 /// @param wanted `namespace/group/digest`, and for a move also `/store`
@@ -146,8 +148,9 @@ void write_group(json_writer& out, const http_call& c, const read_rights& rights
   bool differs = listing && listing->digest != digest;
   if (differs)
     write_listing(out, *listing);
-  if (parts.size() > 3 && is_home && took_over_from(node, *homes, group, parts[3]))
-    out.field("tookOverFromYou", true);
+  if (auto what = parts.size() > 3 ? took_over_from(node, *homes, group, parts[3]) : "";
+      is_home && !what.empty())
+    out.field("tookOverFromYou", what);
   if (parts.size() > 3)
     write_move_evidence(out, *homes, group, parts[3],
                         differs && is_home ? std::optional(entries_of(node.configs.table, group))

@@ -133,8 +133,9 @@ schemas:
         additionalProperties: {type: string}
         description: The hash of each data ID, or for `*` the names of the groups. Absent if the digests are equal.
       tookOverFromYou:
-        type: boolean
-        description: Only if the request names a `store`, and the home has been moved here from the site with that store.
+        type: string
+        enum: [group, namespace]
+        description: What has been moved here from the site whose `store` the request names. Absent if nothing has.
       move:
         type: object
         description: Only if the request names a `store`.
