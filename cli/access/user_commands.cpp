@@ -152,16 +152,18 @@ void forbid(call& c) {
   });
   c.node().send("DELETE", "/v3/auth/permission",
                 {{"role", c["USER"]}, {"resource", c["RESOURCE"]}, {"action", c["ACTION"]}});
+  if (existed)
+    c.out << "permission removed: " << printable(c["RESOURCE"]) << '\n';
+  auto with_namespace = [](const std::string& x) { return x.starts_with(':') ? "public" + x : x; };
   for (const auto& other : known)
-    if (auto gap = other.rfind(' '); other != permission
-                                     && other.find_first_of(c["ACTION"], gap) != std::string::npos
-                                     && matches_wildcards(c["RESOURCE"], other.substr(0, gap)))
+    if (auto gap = other.rfind(' ');
+        other != permission && other.find_first_of(c["ACTION"], gap) != std::string::npos
+        && matches_wildcards(with_namespace(c["RESOURCE"]), with_namespace(other.substr(0, gap))))
       throw failure(printable(c["USER"]) + " still has the permission " + in_quotes(other)
                     + ". Forbid that one, and allow what should stay");
   if (!existed)
-    return warn_of_nothing_to_remove("the role " + printable(c["USER"]) + " has no permission "
-                                     + in_quotes(permission) + ", see nacre users permissions");
-  c.out << "permission removed: " << printable(c["RESOURCE"]) << '\n';
+    warn_of_nothing_to_remove("the role " + printable(c["USER"]) + " has no permission "
+                              + in_quotes(permission) + ", see nacre users permissions");
 }
 
 void unlink_account(call& c) {
