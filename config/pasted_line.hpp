@@ -20,9 +20,9 @@ inline std::string pasted_secret(const std::string& options, const std::string& 
   if (!runs_in_image())
     return {};
   return ". This line keeps a new one in " + file + ", which all nodes need"
-         + pasted_line(options + "=\"$(cat " + file
-                         + " 2>/dev/null || (umask 077; openssl rand -base64 32 | tee " + file
-                         + "))\"",
+         + pasted_line(options + "=\"$(grep . " + file
+                         + " 2>/dev/null || (umask 077; head -c 32 /dev/urandom | base64 | tee "
+                         + file + "))\"",
                        "");
 }
 

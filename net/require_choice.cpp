@@ -35,7 +35,13 @@ std::string lack_of_choice(const options& opts, bool is_in_image) {
     return "this node runs in a container, so NACOS_AUTH_ENABLE needs a value. With false, anyone "
            "who reaches the ports can read and change all services and configurations. With true, "
            "callers need a login, and \"nacre password nacos\" in the container sets the "
-           "administrator's password:\n    -e NACOS_AUTH_ENABLE=true";
+           "administrator's password"
+           + std::string(opts.initial_import.empty() && opts.database_settings.empty()
+                           ? ":\n    -e NACOS_AUTH_ENABLE=true"
+                           : ". An import may have Nacos' default one, so set NACOS_PASSWORD to "
+                             "the one that your applications should use:\n"
+                             "    -e NACOS_AUTH_ENABLE=true"
+                             " -e NACRE_AUTH_ADMIN_PASSWORD=\"${NACOS_PASSWORD:?}\"");
   auto why = why_meant_for_others(opts);
   return why.empty()
            ? ""

@@ -22,7 +22,7 @@ NEW_HOSTS = threading.Lock()
 def shell_words(line, folder):
     """The arguments that a command gets from this line."""
     done = subprocess.run(["sh", "-c", f"printf '%s\\0' {line}"], cwd=folder, capture_output=True, text=True,
-                          check=False)
+                          env=os.environ | {"NACOS_PASSWORD": "password-of-the-applications"}, check=False)
     check_equal((done.returncode, done.stderr), (0, ""), f"a shell's result for {line}")
     return done.stdout.split("\0")[:-1]
 

@@ -87,6 +87,7 @@ def test_a_scaffold_like_ruoyi_cloud_fails_once(new):
 def test_the_standalone_example_with_mysql_fails_once(new):
     variables = EXAMPLES["compose: standalone-mysql, custom-application-config, with a dump"]["variables"]
     site = new(variables=variables, mounts=["logs"])
+    (site.folder / "nacos.sql").write_text(DEFAULT_ADMIN + DUMP)
     cure(site, AUTH, f"NACOS_AUTH_TOKEN {PUBLISHED}", VOLUME, DATABASE)
     site.await_message()
     check_equal(site.request("GET", IMPORTED + login(site)), (200, "a: 1"), "the imported configuration")
