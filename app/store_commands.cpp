@@ -121,7 +121,8 @@ void report_backup(cli::call& c, const store_gaps& gaps, const std::string& orig
 }
 
 void back_up(cli::call& c) {
-  if (c.has("--server") || (c.has("--context") && c["--context"] != "local")) {
+  if (c.has("--server")
+      || (c.has("--context") ? c["--context"] != "local" : c.means_environment())) {
     auto doubt = doubt_about(c.node());
     auto gaps = download_backup(c);
     report_backup(c, gaps);

@@ -39,9 +39,11 @@ const std::string& call::operator[](const std::string& name) const {
 }
 
 node_client& call::node() {
-  if (!node_)
-    node_ = std::make_unique<node_client>(choose_servers(typed_, load_contexts(contexts_file())),
-                                          timeout());
+  if (node_)
+    return *node_;
+  bool is_named = has("--server") || has("--context") || has("--port");
+  auto known = is_named ? load_contexts(contexts_file()) : usable_contexts();
+  node_ = std::make_unique<node_client>(choose_servers(typed_, known), timeout());
   return *node_;
 }
 
@@ -55,7 +57,11 @@ local_settings call::node_here() const {
   auto found = local_options(typed_.node, process_environment());
   if (found.names_folder || found.names_port || has("--context"))
     return found;
-  if (auto name = load_contexts(contexts_file()).current; name != local_context)
+  auto known = usable_contexts();
+  if (known.of_environment)
+    throw failure("NACRE_SERVER is set. For the node on this machine, add --context local",
+                  exit_status::wrong_usage);
+  if (const auto& name = known.current; name != local_context)
     throw failure("the context " + printable(name)
                     + " is in use. For the node on this machine, add --context local"
                     + (typed_.what->on == machine::either
@@ -63,6 +69,11 @@ local_settings call::node_here() const {
                          : ""),
                   exit_status::wrong_usage);
   return found;
+}
+
+bool call::means_environment() const {
+  return typed_.node.flags.empty() && typed_.node.settings.empty()
+         && typed_.node.config_file.empty() && usable_contexts().of_environment;
 }
 
 std::string call::namespace_id() const {

@@ -34,6 +34,9 @@ public:
   /// mean the context in use.
   local_settings node_here() const;
 
+  /// Whether `NACRE_SERVER` names the node, and no option names one on this machine.
+  bool means_environment() const;
+
   std::string namespace_id() const;
 
   /// Fails if the user named a namespace that doesn't exist. Call this if nothing was found in it,

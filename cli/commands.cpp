@@ -37,6 +37,8 @@ command_table all_commands(void (*add_more)(command_table&)) {
                    add_config_overview_commands,
                    add_missing_configs_command,
                    add_import_command,
+                   add_export_command,
+                   add_apply_command,
                    add_rollout_commands,
                    add_review_commands,
                    add_draft_commands,

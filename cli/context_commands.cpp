@@ -22,6 +22,11 @@ std::string file_in(const call& c, const std::string& option) {
   return file;
 }
 
+void warn_of_environment() {
+  if (usable_contexts().of_environment)
+    std::cerr << "warning: NACRE_SERVER is set, so commands use it instead of this context\n";
+}
+
 void list_contexts(call& c) {
   auto known = load_contexts(contexts_file());
   text_table rows({"CONTEXT", "IN USE", "SERVER", "USER"});
@@ -35,6 +40,7 @@ void list_contexts(call& c) {
   }
   json.end_array().end_object();
   c.show(json.take(), rows);
+  warn_of_environment();
 }
 
 /// A wrong password would only be noticed when it is needed. Scripts may prepare a machine while
@@ -85,6 +91,7 @@ void use_context(call& c) {
   known.current = c["NAME"];
   save_contexts(contexts_file(), known);
   c.out << "context in use: " << printable(known.current) << '\n';
+  warn_of_environment();
 }
 
 void remove_context(call& c) {

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "cli/failure.hpp"
+#include "cli/read_content.hpp"
 #include "config/config_error.hpp"
 #include "config/secret_file.hpp"
 #include "protocol/text/json_reader.hpp"
@@ -33,6 +34,11 @@ fs::path home_folder() {
     return home;
   auto* user = getpwuid(getuid());
   return user ? user->pw_dir : "/";
+}
+
+std::string variable_text(const char* name) {
+  const char* value = std::getenv(name);
+  return value ? value : "";
 }
 
 } // namespace
@@ -66,6 +72,23 @@ contexts load_contexts(const fs::path& file) {
                           x["password"].text(), x["caFile"].text(), x["certFile"].text(),
                           x["keyFile"].text()});
   return result;
+}
+
+contexts usable_contexts() {
+  auto known = load_contexts(contexts_file());
+  context x{"NACRE_SERVER", variable_text("NACRE_SERVER"), variable_text("NACRE_USER"),
+            variable_text("NACRE_PASSWORD")};
+  if (auto file = variable_text("NACRE_PASSWORD_FILE"); !file.empty() && x.password.empty()) {
+    auto text = read_text(file);
+    x.password = text.substr(0, text.find_first_of("\r\n"));
+  }
+  if (x.user.empty() != x.password.empty() || (!x.user.empty() && x.server.empty()))
+    throw failure("a login from the environment needs NACRE_SERVER, NACRE_USER, and NACRE_PASSWORD "
+                  "or NACRE_PASSWORD_FILE",
+                  exit_status::wrong_usage);
+  if (!x.server.empty())
+    known.of_environment = std::move(x);
+  return known;
 }
 
 void save_contexts(const fs::path& file, const contexts& x) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -28,6 +29,8 @@ struct contexts {
   /// The name of the one that commands use.
   std::string current{local_context};
   std::vector<context> all = {};
+  /// It is in use instead of `current`, and has no name that a command could pass.
+  std::optional<context> of_environment = {};
 
   /// @throws failure if there is none with this name
   const context& find(const std::string& name) const;
@@ -39,6 +42,10 @@ std::filesystem::path contexts_file();
 
 /// Without a file, there are no contexts. @throws failure if it can't be read
 contexts load_contexts(const std::filesystem::path& file);
+
+/// This user's contexts, with the one that `NACRE_SERVER` and the variables of its login describe.
+/// @throws failure
+contexts usable_contexts();
 
 /// @throws failure
 void save_contexts(const std::filesystem::path& file, const contexts& x);

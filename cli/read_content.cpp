@@ -18,7 +18,8 @@ namespace nacre::cli {
 std::string read_content(const std::string& file) {
   bool is_named = !file.empty() && file != "-";
   if (std::error_code missing; is_named && std::filesystem::is_directory(file, missing))
-    throw failure(printable(file) + " is a folder. To publish its files, use nacre import");
+    throw failure(printable(file)
+                  + " is a folder. To publish its files, use nacre apply or nacre import");
   std::ifstream named(file, std::ios::binary);
   auto& in = is_named ? named : std::cin;
   if (!is_named && isatty(STDIN_FILENO) == 1)

@@ -183,6 +183,8 @@ std::vector<server> choose_servers(const parsed& options, const contexts& known)
                     exit_status::wrong_usage);
     return {local_server(port_in(port))};
   }
+  if (name.empty() && address.empty() && known.of_environment)
+    return servers_of(*known.of_environment, {});
   if (name.empty() && address.empty())
     name = known.current;
   if (!name.empty() && name != local_context)

@@ -416,7 +416,8 @@ private:
   }
 
   static std::vector<std::string> known_variables() {
-    std::vector<std::string> all{"NACRE_CONFIG"};
+    std::vector<std::string> all{"NACRE_CONFIG", "NACRE_SERVER", "NACRE_USER", "NACRE_PASSWORD",
+                                 "NACRE_PASSWORD_FILE"};
     for (const auto& row : option_table())
       for (const auto& name : environment_names(row))
         all.push_back(name);

@@ -127,24 +127,21 @@ private:
     bool replaces = !replaced_md5.empty();
     if (!replaces)
       publish.only_if = configs::publish::condition::is_new;
-    add_change(step, replaces, replicated::change_config{std::move(publish)});
+    add_change(step, replaces, terms_.command_for(std::move(publish)));
   }
 
   /// Why `x` needs `force`. Empty if it doesn't. @param warning of its syntax check
   std::string harm_of(const configs::publish& x, const std::string& warning) const {
     if (survey_.was_broken()
-        && (refuses_broken(node_, x.key.namespace_id)
+        && (terms_.refuses_broken || refuses_broken(node_, x.key.namespace_id)
             || replaces_valid_content(node_, x, is_over_)))
       return warning + std::string(force_hint);
     return loss_of_encryption(x, node_.configs.table.find(x.key).get());
   }
 
   void add_change(import_step& step, bool replaces, replicated::command what) const {
-    propose x{std::move(what), terms_.by, nullptr};
-    if (auto checked = check_change(node_, x); !checked.ok())
-      return refuse_step(step, std::move(checked.text));
-    step.what = replaces ? import_action::replace : import_action::add;
-    step.changes.push_back(std::move(x.what));
+    add_checked(node_, terms_, step, replaces ? import_action::replace : import_action::add,
+                std::move(what));
   }
 
   node_context& node_;
@@ -162,6 +159,15 @@ std::size_t bytes_in_plan(std::string_view name) {
 }
 
 } // namespace
+
+void add_checked(node_context& node, const import_terms& terms, import_step& step,
+                 import_action what, replicated::command change) {
+  propose x{std::move(change), terms.by, nullptr};
+  if (auto checked = check_change(node, x); !checked.ok())
+    return refuse_step(step, std::move(checked.text));
+  step.what = what;
+  step.changes.push_back(std::move(x.what));
+}
 
 std::size_t bytes_of_plan(const import_set& set) {
   auto step = [](const auto&... names) {

@@ -15,11 +15,14 @@ planned_import::planned_import(call& c, std::string path, fields parameters, imp
                 x.problem);
   for (auto& body : import_requests(std::move(set), request_bytes)) {
     auto& next = parts_.emplace_back(part{std::move(body)});
-    json_answer answer(send(next));
+    auto json = send(next);
+    json_answer answer(json);
     next.digest = answer.root()["digest"].string().value_or("");
     if (next.digest.empty())
       throw failure(c.node().name() + " doesn't respond like a nacre node");
     steps.add(answer.root());
+    if (c.has("--dry-run") && c["--output"] == "json")
+      c.show(json, "");
     is_open = answer.root()["open"].boolean() == true;
   }
 }

@@ -18,7 +18,7 @@ public:
   void add(const std::string& kind, std::string name, std::string of, const std::string& action,
            std::string reason) {
     ++counts_[action];
-    if (action == "add" || action == "replace")
+    if (action == "add" || action == "replace" || action == "remove")
       ++written_[kind];
     if (action != "keep")
       rows.add({action, kind, std::move(name), std::move(of), std::move(reason)});

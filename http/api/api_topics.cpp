@@ -21,6 +21,7 @@ const std::vector<api_topic>& api_topics() {
     {"History of configurations", config_history_calls},
     {"Import, export and clone", config_transfer_calls},
     {"Import of SQL files", import_calls},
+    {"Folders in Git", folder_calls},
     {"Listeners of configurations", config_listener_calls},
     {"Missing configurations", missing_config_calls},
     {"Metrics of configuration clients", config_metric_calls},

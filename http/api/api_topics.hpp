@@ -24,6 +24,7 @@ std::vector<api_call> config_transfer_calls();
 std::vector<api_call> config_listener_calls();
 std::vector<api_call> missing_config_calls();
 std::vector<api_call> import_calls();
+std::vector<api_call> folder_calls();
 std::vector<api_call> config_metric_calls();
 std::vector<api_call> config_list_calls();
 std::vector<api_call> config_capacity_calls();

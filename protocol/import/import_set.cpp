@@ -17,6 +17,10 @@ void write_imported(json_writer& out, const config_key& key, const imported_conf
     .field("encryptedDataKey", x.encrypted_key);
   for (auto& [name, value] : x.details)
     out.field(name, value);
+  if (x.is_removed)
+    out.field("removed", true);
+  if (!x.seen.empty())
+    out.field("seen", x.seen);
   out.end_object();
 }
 
@@ -68,6 +72,8 @@ std::vector<json_value> imported_list(const json_value& object, std::string_view
 
 void read_imported_config(import_set& into, const json_value& x) {
   imported_config config{imported_field(x, "content"), imported_field(x, "encryptedDataKey")};
+  config.is_removed = x["removed"].boolean() == true;
+  config.seen = imported_field(x, "seen");
   for (auto* name : detail_names)
     if (x[name])
       config.details[name] = imported_field(x, name);

@@ -30,6 +30,11 @@ struct imported_config {
   std::string problem{};
   /// It comes from Nacos' data folder.
   bool is_copy = false;
+  // For `nacre apply`:
+  /// The folder no longer has it.
+  bool is_removed = false;
+  /// The `seen_version`s that the folder has recorded for it, separated by commas.
+  std::string seen{};
 };
 
 struct imported_user {

@@ -65,8 +65,9 @@ export const Name = ({ text }: { text: string }) => (
 );
 
 export function AddressLink({ address, children }: { address: string; children?: string }) {
-  // Copied configurations have a source such as "site east" instead of an address.
-  if (address.startsWith("site ")) return <>{address}</>;
+  // Copied configurations have a source such as "site east" instead of an address, and so have
+  // the removals of a folder.
+  if (address.includes(" ")) return <>{address}</>;
   return (
     <a href={toAddress(address)}>
       <code>{children ?? address}</code>

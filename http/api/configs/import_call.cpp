@@ -25,7 +25,8 @@ transfer_memory reserve_plan(const http_call& c, const import_set& set) {
 }
 
 std::string_view name_of(import_step::action x) {
-  constexpr std::string_view names[] = {"add", "replace", "keep", "skip", "refuse", "fail"};
+  constexpr std::string_view names[] = {"add",    "replace", "keep",  "skip",
+                                        "refuse", "fail",    "remove"};
   return names[static_cast<std::size_t>(x)];
 }
 
@@ -35,20 +36,19 @@ struct import_report {
   std::vector<std::string> notes;
   /// Whether other machines can read what is imported without a login.
   bool is_open = false;
+  std::string digest{};
 
   /// Changes with each action, and with each version that would be replaced.
-  std::string digest() const {
+  std::string digest_of_steps() const {
     std::string text;
     for (auto& x : steps)
-      text.append(name_of(x.what))
-        .append(x.what == import_step::action::replace ? x.replaced_version : "")
-        .append(" ");
+      text.append(name_of(x.what)).append(x.changes.empty() ? "" : x.replaced_version).append(" ");
     return hex_md5(text);
   }
 
   std::string json() const {
     json_writer out;
-    out.begin_object().field("digest", digest()).field("open", is_open).key("steps").begin_array();
+    out.begin_object().field("digest", digest).field("open", is_open).key("steps").begin_array();
     for (auto& x : steps) {
       auto reason = x.reason;
       make_valid_utf8(reason);
@@ -128,11 +128,12 @@ answer_import(http_call& c, import_set set,
   auto& access = c.context().options.access;
   import_report report{{}, std::exchange(set.notes, {}), !access.enabled && !access.is_unset};
   report.steps = plan(std::move(set));
+  report.digest = report.digest_of_steps();
   if (is_preview) {
     c.audit = audited::refusals;
     return json_reply(report.json());
   }
-  if (auto seen = c.first_of({"ifVersion", "digest"}, ""); !seen.empty() && seen != report.digest())
+  if (auto seen = c.first_of({"ifVersion", "digest"}, ""); !seen.empty() && seen != report.digest)
     return conflict_reply("somebody has changed the data since the preview");
   carry_out(c, std::move(report), std::move(memory));
   return std::nullopt;

@@ -16,7 +16,12 @@ namespace {
 constexpr std::size_t audited_rights_max = 250;
 
 bool has_changed_data(const import_step& x) {
-  return x.what == import_step::action::add || x.what == import_step::action::replace;
+  return x.what == import_step::action::add || x.what == import_step::action::replace
+         || x.what == import_step::action::remove;
+}
+
+bool is_removal(const import_step& x) {
+  return x.what == import_step::action::remove && x.kind != "draft";
 }
 
 /// `2: a of public, b of dev`. Empty if no step is selected.
@@ -32,10 +37,12 @@ std::string listed_steps(const std::vector<import_step>& steps, Select select) {
 }
 
 audited_values with_summary(audited_values all, const std::vector<import_step>& steps) {
-  for (std::string_view plural : {"namespaces", "configurations", "users", "roles", "permissions"})
+  for (std::string_view plural :
+       {"namespaces", "configurations", "drafts", "users", "roles", "permissions"})
     all.emplace_back(plural, listed_steps(steps, [&](auto& x) {
-                       return has_changed_data(x) && plural.starts_with(x.kind);
+                       return has_changed_data(x) && !is_removal(x) && plural.starts_with(x.kind);
                      }));
+  all.emplace_back("removed", listed_steps(steps, is_removal));
   all.emplace_back(
     "refused", listed_steps(steps, [](auto& x) { return x.what == import_step::action::refuse; }));
   all.emplace_back(

@@ -3,6 +3,11 @@ parameters:
   file: {type: string, format: binary, description: "A ZIP archive, as an export makes it."}
   overwrite: {type: boolean, default: false, description: Replaces existing configurations that differ.}
   ifVersion.digest: {type: string, description: "Like `digest`, with the conflict of other calls with `ifVersion`."}
+  folder: {type: string, example: "5f0c2a9e41b7", description: The ID of the folder.}
+  namespaceId.folder: {type: string, default: public, description: The namespace.}
+  afterGroup: {type: string, description: The group of the last row of the previous page.}
+  afterDataId: {type: string, description: Its data ID.}
+  overwrite.folder: {type: boolean, default: false, description: Also replaces changes by hand.}
   namespaceId.audited: {type: string, hidden: true, description: Only copied to the audit log.}
   tenant.audited: {type: string, hidden: true, description: Only copied to the audit log.}
   namespace.audited: {type: string, hidden: true, description: Only copied to the audit log.}
@@ -46,6 +51,29 @@ schemas:
       use: {type: string}
       effect: {type: string}
       schema: {type: string}
+      removed: {type: boolean, description: "For a folder: delete it."}
+      seen: {type: string, description: "For a folder: the versions that it has recorded, separated by commas."}
+  FolderListing:
+    type: object
+    properties:
+      store: {type: string, description: The ID of this cluster's data.}
+      configs:
+        type: array
+        description: Those that the caller may read, sorted by group and data ID.
+        items:
+          type: object
+          properties:
+            groupName: {type: string}
+            dataId: {type: string}
+            md5: {type: string}
+            seen: {type: string, description: What a folder records of this version.}
+            hasMark: {type: boolean, description: Whether this folder has written it.}
+            leftOut: {type: string, description: "Why an export leaves it out, or empty."}
+      more: {type: boolean, description: Whether another page may follow.}
+    example:
+      {store: "16016567039900013645", configs: [{groupName: DEFAULT_GROUP, dataId: app.yaml,
+       md5: "64ffebf7bf0dd4a2ea09441207963897", seen: "7:64ffebf7bf0dd4a2ea09441207963897", hasMark: false,
+       leftOut: ""}], more: false}
   ImportedUser:
     type: object
     properties:
@@ -68,12 +96,12 @@ schemas:
         items:
           type: object
           properties:
-            kind: {type: string, description: "`namespace`, `configuration`, `user`, `role` or `permission`."}
+            kind: {type: string, description: "`namespace`, `configuration`, `draft`, `user`, `role` or `permission`."}
             name: {type: string}
             of:
               type: string
               description: The namespace of a configuration, the user of a role, or the role of a permission.
-            action: {type: string, description: "`add`, `replace`, `keep`, `skip`, `refuse` or `fail`."}
+            action: {type: string, description: "`add`, `replace`, `remove`, `keep`, `skip`, `refuse` or `fail`."}
             reason: {type: string, description: "The reason for the action, or empty."}
       notes: {type: array, items: {type: string}}
     example:
@@ -129,4 +157,20 @@ operations:
       application/json:
         schema: {$ref: ImportRequest}
         example: {namespaces: [{id: staging, name: Staging, description: For tests}]}
+    returns: {$ref: ImportReport}
+  - routes:
+      GET /nacre/admin/folder: listForFolder
+    parameters: [folder!, namespaceId.folder, afterGroup, afterDataId]
+    returns: {$ref: FolderListing}
+  - routes:
+      POST /nacre/admin/folder: applyFolder
+    description: >-
+      Works like `importData`, with configurations only. It replaces only versions that the folder has written or
+      seen, and submits drafts under a review.
+    parameters: [folder!, message.config, preview.configs, overwrite.folder, force.config, digest.configs,
+                 ifVersion.digest, namespaceId.audited, tenant.audited, namespace.audited, policy.audited]
+    body:
+      application/json:
+        schema: {$ref: ImportRequest}
+        example: {configs: [{namespaceId: public, groupName: DEFAULT_GROUP, dataId: folder.yaml, content: "a: 1"}]}
     returns: {$ref: ImportReport}
