@@ -332,6 +332,34 @@ def test_two_sql_files_of_a_folder_must_agree_on_a_content(node):
     check_equal(content(node, "db.yaml"), "url: new", "the content of the later path")
 
 
+def test_two_archives_of_a_folder_must_agree_on_a_content(node):
+    folder = node.folder / "exports"
+
+    def export(name, **contents):
+        folder.mkdir(exist_ok=True)
+        with zipfile.ZipFile(folder / name, "w") as archive:
+            for data_id, text in contents.items():
+                archive.writestr(f"DEFAULT_GROUP/{data_id}", text)
+            rows = "".join(f"- {{dataId: {x}, group: DEFAULT_GROUP, type: text}}\n" for x in contents)
+            archive.writestr(".metadata.yml", f"metadata:\n{rows}")
+
+    export("a.zip", db="new", first="1")
+    export("b.zip", db="old", second="2")
+    has(fails_to_start(node, f"nacre.import.initial={folder}"), "a.zip", "b.zip")
+    node.start()
+    has(nacre(node, "import", folder, "--yes", status=1), "a.zip", "b.zip", "@@db", "Keep only one")
+    export("b.zip", db="new", second="2")
+    write(folder, {"c.sql": configs_sql({"db": "old"})})
+    has(nacre(node, "import", folder, "--yes", status=1), "a.zip", "c.sql", "@@db")
+    check_equal([content(node, x) for x in ("db", "first", "second")], [404] * 3, "the contents after the refusals")
+
+    (folder / "c.sql").unlink()
+    nacre(node, "import", folder, "--yes")
+    check_equal([content(node, x) for x in ("db", "first", "second")], ["new", "1", "2"], "the contents of archives that agree")
+    nacre(node, "import", write(folder, {"db": "plain"}), "--yes", "--overwrite")
+    check_equal(content(node, "db"), "plain", "the content beside a plain file")
+
+
 def test_both_rows_of_the_public_namespace_must_agree(node):
     node.start()
     first, same, other = (configs_sql({"db.yaml": f"url: {x}"}, tenant) for x, tenant in (("a", ""), ("a", "public"), ("b", "public")))

@@ -223,6 +223,36 @@ def test_forbid_fails_while_an_overlapping_permission_stays(node):
     check_equal(actions(), [], "the actions in the end")
 
 
+def test_forbid_fails_while_a_wider_pattern_stays(node):
+    node.start()
+    resource = "prod:SHOP:config/db.yaml"
+    run(node, "users", "add", "ci", text="a long password")
+    for wider in ("prod:SHOP:config/*", "prod:*:*", "*:*:*"):
+        run(node, "users", "allow", "ci", resource, "w")
+        run(node, "users", "allow", "ci", wider, "rw")
+        for _ in range(2):  # with and without a grant of its own
+            check(f"'{wider} rw'" in run(node, "users", "forbid", "ci", resource, "w", status=1), f"it names {wider}")
+        run(node, "users", "forbid", "ci", wider, "rw")
+        run(node, "users", "forbid", "ci", resource, "w")
+
+    others = [("prod:*:*", "r"), ("prod:*:naming/*", "rw"), ("prod:SHOP:config/db.yaml", "w"), ("test:*:*", "rw")]
+    for permission in [*others, ("prod:SHOP:config/*", "w")]:
+        run(node, "users", "allow", "ci", *permission)
+    run(node, "users", "forbid", "ci", "prod:SHOP:config/*", "w")
+    left = sorted(tuple(x.split()[1:]) for x in run(node, "users", "permissions").splitlines()[1:])
+    check_equal(left, others, "the permissions for other actions, for other resources and for a part")
+
+
+def test_forbid_knows_both_names_of_the_public_namespace(node):
+    node.start()
+    run(node, "users", "add", "ci", text="a long password")
+    for wider, resource in ((":*:*", "public:*:config/*"), ("public:*:*", ":*:config/*")):
+        run(node, "users", "allow", "ci", wider, "rw")
+        check(f"'{wider} rw'" in run(node, "users", "forbid", "ci", resource, "w", status=1), f"it names {wider}")
+        run(node, "users", "forbid", "ci", "prod:*:config/*", "w")
+        run(node, "users", "forbid", "ci", wider, "rw")
+
+
 def test_a_user_can_be_added_again_with_the_same_password(node):
     node.start(settings=[AUTH_ON])
     run(node, "users", "add", "tom", text="a long password")
