@@ -50,8 +50,9 @@ fs::path source_of_backup(const local_settings& node) {
     return opts.data_dir;
   auto running = data_folder_of(local_address(opts));
   std::error_code hidden;
-  bool has_folder = fs::exists(opts.data_dir / "store.db", hidden)
-                    && (opts.http.port == options{}.http.port || running.empty());
+  bool has_folder =
+    fs::exists(opts.data_dir / "store.db", hidden)
+    && ((opts.http.port == options{}.http.port && !node.names_port) || running.empty());
   if (has_folder || !running.empty())
     return has_folder ? opts.data_dir : running;
   throw store_error("there is no store in " + opts.data_dir.string()
@@ -135,7 +136,7 @@ void back_up(cli::call& c) {
   auto doubt = doubt_about(c, node, folder);
   store_gaps gaps;
   cli::run_with_progress("writing " + file, [&] { gaps = back_up_store(folder, file, how); });
-  bool was_found = !node.names_folder && !node.names_port;
+  bool was_found = !node.names_folder && (!node.names_port || folder == node.values.data_dir);
   report_backup(c, gaps, was_found ? ", from " + shown_folder(folder) : "");
   require_current(gaps, doubt);
 }

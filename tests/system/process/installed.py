@@ -91,6 +91,26 @@ def test_a_backup_with_the_local_context_needs_no_running_node(node):
         check(status == 0 and said.startswith(f"written: {file}"), f"{options}: {status} {said}")
 
 
+def test_a_backup_prefers_the_node_on_a_named_port_to_a_leftover_folder(node):
+    program = node.binary
+    node.start()
+    run(node, "backup", "old", "--port", str(node.port))
+    run(node, "restore", "old", "--data-dir", "data")
+    node.stop()
+    status, said = run(node, "backup", "leftover", "--port", str(node.port))
+    check(status == 0 and said.startswith("written: leftover, from "), f"without a node: {status} {said}")
+    # Only the usual port was affected, so the node gets a network of its own.
+    script = ('ip link set lo up; "$0" --data-dir real --set nacre.health.denied-networks=0.0.0.0/0,::/0 >log & '
+              'trap "kill $!" EXIT; until echo new | "$0" configs publish real.txt >/dev/null 2>&1; do sleep 0.1; done; '
+              '"$0" backup new --port 8848')
+    require_own_mounts()
+    done = subprocess.run(["unshare", "--map-root-user", "--net", "sh", "-c", script, program], text=True,
+                          cwd=node.folder / "home", capture_output=True, timeout=TIMEOUT_S,
+                          env={**os.environ, "HOME": str(node.folder / "home")})
+    check_equal((done.returncode, done.stdout), (0, "written: new\n"), f"the result ({done.stderr})")
+    check(b"real.txt" in (node.folder / "home/new").read_bytes(), "the backup has the running node's data")
+
+
 def test_a_restore_asks_before_it_replaces_data(node):
     install(node)
     node.start()
