@@ -17,6 +17,14 @@ bool user_exists(node_client& node, const std::string& user) {
   return exists;
 }
 
+std::vector<std::string> other_roles_of(node_client& node, const std::string& user) {
+  std::vector<std::string> roles;
+  read_pages(node, "/v3/auth/role/list", {{"search", "accurate"}, {"username", user}},
+             [&](const json_value& x) { roles.push_back(cell(x["role"])); });
+  std::erase(roles, user);
+  return roles;
+}
+
 std::vector<std::string> permissions_of_role(node_client& node, const std::string& role) {
   std::vector<std::string> permissions;
   read_pages(node, "/v3/auth/permission/list", {{"search", "accurate"}, {"role", role}},

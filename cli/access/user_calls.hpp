@@ -15,6 +15,9 @@ bool user_exists(node_client& node, const std::string& user);
 std::vector<std::string> others_with_role(node_client& node, const std::string& user,
                                           bool* has_it = nullptr);
 
+/// Without the role that has the user's name.
+std::vector<std::string> other_roles_of(node_client& node, const std::string& user);
+
 /// As in `public:*:* rw`.
 std::vector<std::string> permissions_of_role(node_client& node, const std::string& role);
 

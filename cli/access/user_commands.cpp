@@ -148,7 +148,10 @@ void forbid(call& c) {
   std::vector<std::string> known;
   bool existed = may_exist([&] {
     known = permissions_of_role(c.node(), c["USER"]);
-    return std::ranges::contains(known, permission);
+    bool is_granted = std::erase(known, permission) > 0;
+    for (const auto& role : other_roles_of(c.node(), c["USER"]))
+      known.append_range(permissions_of_role(c.node(), role));
+    return is_granted;
   });
   c.node().send("DELETE", "/v3/auth/permission",
                 {{"role", c["USER"]}, {"resource", c["RESOURCE"]}, {"action", c["ACTION"]}});
@@ -157,10 +160,10 @@ void forbid(call& c) {
   auto with_namespace = [](const std::string& x) { return x.starts_with(':') ? "public" + x : x; };
   for (const auto& other : known)
     if (auto gap = other.rfind(' ');
-        other != permission && other.find_first_of(c["ACTION"], gap) != std::string::npos
+        other.find_first_of(c["ACTION"], gap) != std::string::npos
         && matches_wildcards(with_namespace(c["RESOURCE"]), with_namespace(other.substr(0, gap))))
       throw failure(printable(c["USER"]) + " still has the permission " + in_quotes(other)
-                    + ". Forbid that one, and allow what should stay");
+                    + ". Forbid that one for its role, and allow what should stay");
   if (!existed)
     warn_of_nothing_to_remove("the role " + printable(c["USER"]) + " has no permission "
                               + in_quotes(permission) + ", see nacre users permissions");

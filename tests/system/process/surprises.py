@@ -234,6 +234,18 @@ def test_a_removed_user_takes_their_permissions_along(node):
     check("too: ann" in run(node, "users", "allow", "bob", *everything), "a script isn't asked")
 
 
+def test_forbid_fails_while_another_role_allows_the_same(node):
+    node.start()
+    for user in ("shop", "team"):
+        run(node, "users", "add", user, text="a long password")
+        run(node, "users", "allow", user, "prod:*:*", "w")
+    node.request("POST", "/nacos/v1/auth/roles", username="shop", role="team", headers=local_credential(node))
+    said = run(node, "users", "forbid", "shop", "prod:*:*", "w", status=1)
+    check("still has the permission 'prod:*:* w'" in said, said)
+    run(node, "users", "forbid", "team", "prod:*:*", "w")
+    run(node, "users", "forbid", "shop", "prod:*:*", "w")
+
+
 def local_credential(node):
     name, value = (node.data / "local-credential").read_text().strip().split(": ", 1)
     return {name: value}
