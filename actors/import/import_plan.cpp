@@ -136,7 +136,10 @@ private:
         && (terms_.refuses_broken || refuses_broken(node_, x.key.namespace_id)
             || replaces_valid_content(node_, x, is_over_)))
       return warning + std::string(force_hint);
-    return loss_of_encryption(x, node_.configs.table.find(x.key).get());
+    auto entry = node_.configs.table.find(x.key);
+    if (terms_.refuses_broken && is_over_() && format_of(x, entry.get()))
+      return "the time for its syntax check has run out" + std::string(force_hint);
+    return loss_of_encryption(x, entry.get());
   }
 
   void add_change(import_step& step, bool replaces, replicated::command what) const {

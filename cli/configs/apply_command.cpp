@@ -85,7 +85,10 @@ void apply_folder(call& c) {
                     {"namespaceId", c.namespace_id()},
                     {"overwrite", c.has("--overwrite") ? "true" : "false"}};
   add_publish_options(c, parameters);
-  planned_import planned(c, "/nacre/admin/folder", std::move(parameters), std::move(set));
+  // The files of a request share the time for their syntax checks.
+  constexpr std::size_t request_bytes = std::size_t{512} * 1024;
+  planned_import planned(c, "/nacre/admin/folder", std::move(parameters), std::move(set),
+                         request_bytes);
   const auto& plan = planned.steps;
   auto& out = c["--output"] == "json" ? std::cerr : c.out;
   if (plan.rows.size() > 0)

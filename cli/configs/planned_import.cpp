@@ -6,9 +6,9 @@
 
 namespace nacre::cli {
 
-planned_import::planned_import(call& c, std::string path, fields parameters, import_set set)
+planned_import::planned_import(call& c, std::string path, fields parameters, import_set set,
+                               std::size_t request_bytes)
   : call_(c), path_(std::move(path)), parameters_(std::move(parameters)) {
-  constexpr std::size_t request_bytes = std::size_t{4} * 1024 * 1024;
   for (auto& [key, x] : set.configs)
     if (!x.problem.empty())
       steps.add("configuration", key.group + "@@" + key.data_id, key.namespace_id, "refuse",

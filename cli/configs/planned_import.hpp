@@ -51,7 +51,8 @@ private:
 /// Has the node plan all parts of a set, so that nothing is written before all are checked.
 class planned_import {
 public:
-  planned_import(call& c, std::string path, fields parameters, import_set set);
+  planned_import(call& c, std::string path, fields parameters, import_set set,
+                 std::size_t request_bytes = std::size_t{4} * 1024 * 1024);
 
   /// Stops at the first part with a failure: the next ones would most likely fail too.
   /// @param subject for the error

@@ -3,7 +3,7 @@
 import shutil
 
 from tests.harness.checks import check, check_equal
-from tests.system.folders.repository import FOLDER, VERSIONS, has, row_of
+from tests.system.folders.repository import FOLDER, VERSIONS, WRONG_USAGE, has, row_of
 from tests.system.folders.site import TWO
 
 BOM = "\ufeff"
@@ -141,3 +141,22 @@ def test_a_merge_conflict_in_the_hidden_file_is_refused(site):
         file.write("<<<<<<< HEAD\n")
     has(site.refuses(repository), VERSIONS, "merge")
     has(repository.export(status=1), VERSIONS)
+
+
+def test_a_forgotten_namespace_spoils_no_folder(site):
+    site.start()
+    site.publish({"a.yaml": "a: 1\n"})
+    repository = site.repository()
+    has(repository.nacre("export", FOLDER), "exported 0 configurations from the namespace public")
+    repository.export()
+    check_equal(repository.files(), {"a.yaml": "a: 1\n"}, "the files after the corrected command")
+    for words in (["export", FOLDER, "--overwrite"], ["apply", FOLDER, "--yes"]):
+        has(repository.nacre(*words, status=WRONG_USAGE), "-n")
+    repository.nacre("apply", FOLDER, "--yes", "-n", "public")
+
+
+def test_a_broken_link_to_a_group_prunes_nothing(site):
+    repository = site.exported({"a.yaml": "a: 1\n", "SHARED/b.yaml": "b: 1\n"})
+    shutil.rmtree(repository.folder / "SHARED")
+    (repository.folder / "SHARED").symlink_to("../missing")
+    has(site.refuses(repository, "--prune"), "SHARED")
