@@ -33,7 +33,7 @@ void add_start_obstacles(std::vector<std::string>& all, const options& opts, boo
   if (!opts.data_may_be_lost && is_in_container_layer(opts))
     all.push_back("the data folder is not a volume, so configurations and users would be lost with "
                   "the container. For a test, set "
-                  + for_a_test + ". Otherwise, mount a volume at " + folder
+                  + for_a_test + ". Otherwise, mount a volume of its own at " + folder
                   + pasted_line("-v nacre-data:" + folder, ""));
   else if (!opts.data_may_be_lost && is_new && is_alone && is_on_empty_dir(opts.data_dir))
     all.push_back("the data folder is an emptyDir, so configurations and users would be lost with "

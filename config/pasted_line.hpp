@@ -19,7 +19,9 @@ inline std::string pasted_line(std::string_view in_image, std::string_view on_ho
 inline std::string pasted_secret(const std::string& options, const std::string& file) {
   if (!runs_in_image())
     return {};
-  return ". This line keeps a new one in " + file + ", which all nodes need"
+  return ". A cluster that is in use must rotate it with the release that still starts. "
+         "Otherwise, this line keeps a new one in "
+         + file + ", which all nodes need, but not Git"
          + pasted_line(options + "=\"$(grep . " + file
                          + " 2>/dev/null || (umask 077; head -c 32 /dev/urandom | base64 | tee "
                          + file + "))\"",

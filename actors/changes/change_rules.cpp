@@ -50,8 +50,8 @@ public:
           || (one->lease->client.is_bridge() && std::ranges::any_of(one->instances, is_it));
       });
     if (has_copy)
-      return {ec::illegal_value,
-              "the bridge would copy this instance again, so delete it in Nacos first"};
+      return {ec::illegal_value, "the bridge would copy this instance again, so delete it in Nacos "
+                                 "first. If Nacos is gone, remove the bridge"};
     return check_release_service(x.service);
   }
   outcome check(const replicated::set_health&) { return {}; }

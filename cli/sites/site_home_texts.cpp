@@ -107,9 +107,10 @@ std::string home_report::effect_of_home_here() const {
       notes.insert("Changes that have not arrived will be missing. It "
                    + with_visible_characters(*problem) + '\n');
     else if (x["isHome"].boolean() == true)
-      notes.insert(printable(cell(x["site"]))
-                   + " still accepts changes too. Until it notices this move, they will not arrive "
-                     "here. For a planned move, run nacre sites home there first.\n");
+      notes.insert(
+        printable(cell(x["site"]))
+        + " still accepts changes too, which will not arrive here. It refuses them once it "
+          "notices this move. For a planned move, run nacre sites home there first.\n");
   text += line("onlyThere", "Only at the old home") + line("different", "Different at the old home")
           + line("onlyHere", "Only here");
   for (auto& x : notes)
