@@ -94,7 +94,8 @@ private:
     auto by_hand = exists ? foreign_change(entry->formal, x.seen) : foreign_removal(key);
     if (x.is_removed && (!by_hand.empty() || !entry->grays.empty()))
       return verdict(skip, by_hand.empty() ? "it has a gray version" : by_hand);
-    if (auto id = open_draft_of(key, x, entry.get()))
+    if (auto id = open_draft_of(key, x, entry.get());
+        id && reviews_->policies.contains(key.namespace_id))
       return verdict(skip, "draft " + std::to_string(*id) + " waits for its approval");
     if (auto why = hindrance(key, entry.get()); !why.empty())
       return verdict(refuse, std::move(why));

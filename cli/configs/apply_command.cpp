@@ -44,7 +44,9 @@ import_set changes_of_folder(const call& c, const config_folder& folder,
     if (auto row = listing.rows.find(name);
         row != listing.rows.end() && has_md5(bytes, row->second.md5))
       continue;
-    if (auto content = content_of_file(std::move(bytes)))
+    if (folder.is_link(name)) // it could lead to a secret of this machine
+      add(name).problem = "it is a symbolic link, or in one";
+    else if (auto content = content_of_file(std::move(bytes)))
       add(name).content = *std::move(content);
     else
       add(name).problem = "it is not UTF-8 text. Save it as UTF-8 and try again";
@@ -64,11 +66,14 @@ void print_differences(call& c, std::ostream& out, const config_folder& folder,
         << line_diff(before, after.value_or(""));
   };
   std::set<file_name> existing;
-  for (const auto& name : changed)
+  for (const auto& name : changed) {
+    if (folder.is_link(name))
+      continue;
     if (auto row = listing.rows.find(name); row == listing.rows.end())
       print(name, "");
     else if (row->second.left_out.empty())
       existing.insert(name);
+  }
   read_contents(c, existing, print);
 }
 

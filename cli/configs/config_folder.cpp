@@ -19,7 +19,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr std::string_view versions_file = ".nacre-versions", id_key = "folder ";
+constexpr std::string_view id_key = "folder ";
 
 /// Turns the errors of files into those of commands.
 template <class Read>
@@ -96,8 +96,9 @@ void config_folder::load() {
                      [this] { return read_file_in(path_, std::string(versions_file)).content; }))
       .value_or("");
   auto refuse = [this] {
-    return failure(printable((path_ / versions_file).string())
-                   + " is damaged, perhaps by a merge. Take either version from Git");
+    return failure(
+      printable((path_ / versions_file).string())
+      + " is damaged, perhaps by a merge. Take either version from Git, and run nacre export");
   };
   for (auto line : split(text, '\n')) {
     auto words = split(trim(line), '\t');
@@ -114,6 +115,11 @@ void config_folder::load() {
 
 std::string config_folder::read(const file_name& x) const {
   return reading_folder(path_, [&] { return read_file_in(path_, path_of(x)).content; });
+}
+
+bool config_folder::is_link(const file_name& x) const {
+  std::error_code missing;
+  return fs::is_symlink(path_ / x.first, missing) || fs::is_symlink(path_ / path_of(x), missing);
 }
 
 std::string config_folder::seen(const file_name& x, const std::string& store) const {
@@ -145,8 +151,7 @@ std::string config_folder::why_no_file(const file_name& x) const {
       return "its name differs only in case from " + other->second;
   std::error_code missing;
   auto group = fs::symlink_status(path_ / x.first, missing);
-  bool is_in_the_way =
-    (fs::exists(group) && !fs::is_directory(group)) || fs::is_symlink(path_ / path_of(x), missing);
+  bool is_in_the_way = is_link(x) || (fs::exists(group) && !fs::is_directory(group));
   return is_in_the_way ? "a link or another file is in its place" : "";
 }
 
@@ -159,26 +164,21 @@ void config_folder::record(const file_name& x, const std::string& store, std::st
   seen_[namespace_id_ + '/' + path_of(x)][store] = std::move(version);
 }
 
-void config_folder::add_rules(std::string_view name, const std::string& rules) const {
-  auto file = path_ / name;
-  std::error_code missing;
-  auto own =
-    fs::is_regular_file(fs::symlink_status(file, missing))
-      ? reading_folder(path_, [&] { return read_bytes(file, packed_file_bytes_max); }) + '\n'
-      : "";
-  if (!fs::exists(path_ / versions_file, missing) || own.empty())
-    replace_file(file, own + rules);
-}
-
 void config_folder::save() const {
   auto text = "# Written by nacre export. Commit it with the configurations.\n"
               + std::string(id_key) + id_ + '\n';
   for (const auto& [name, stores] : seen_)
     for (const auto& [store, version] : stores)
       text.append(name).append("\t").append(store).append("\t").append(version).append("\n");
-  add_rules(".gitattributes", "# Git must not change the line ends of configurations.\n* -text\n");
-  add_rules(".gitignore",
-            "# nacre apply --prune would delete what Git lacks.\n!/[!.]*/\n!/*/[!.]*\n");
+  auto attributes = path_ / ".gitattributes";
+  std::error_code missing;
+  auto own =
+    fs::is_regular_file(fs::symlink_status(attributes, missing))
+      ? reading_folder(path_, [&] { return read_bytes(attributes, packed_file_bytes_max); }) + '\n'
+      : "";
+  if (!fs::exists(path_ / versions_file, missing) || own.empty())
+    replace_file(attributes,
+                 own + "# Git must not change the line ends of configurations.\n* -text\n");
   replace_file(path_ / versions_file, text);
 }
 

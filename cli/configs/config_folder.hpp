@@ -14,6 +14,8 @@ using file_name = std::pair<std::string, std::string>;
 
 inline std::string path_of(const file_name& x) { return x.first + '/' + x.second; }
 
+inline constexpr std::string_view versions_file = ".nacre-versions";
+
 /// A folder with a file `GROUP/DATA_ID` for each configuration, and the hidden file with its ID and
 /// the versions that it has seen. All functions throw `failure`.
 class config_folder {
@@ -28,6 +30,8 @@ public:
   const std::set<std::string>& misplaced() const { return misplaced_; }
 
   std::string read(const file_name& x) const;
+  /// Whether the file or its group is a symbolic link.
+  bool is_link(const file_name& x) const;
   /// The version that is recorded for this cluster. Otherwise those of all others, separated by
   /// commas, because a restored cluster has a new store.
   std::string seen(const file_name& x, const std::string& store) const;
@@ -45,8 +49,6 @@ public:
 
 private:
   void load();
-  /// Keeps the rules that the file had before the first export, and later edits.
-  void add_rules(std::string_view name, const std::string& rules) const;
   void add(const file_name& x);
 
   const std::filesystem::path path_;

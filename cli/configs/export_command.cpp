@@ -4,6 +4,7 @@
 
 #include "cli/command_table.hpp"
 #include "cli/configs/folder_listing.hpp"
+#include "cli/configs/git_ignores.hpp"
 #include "cli/namespaces.hpp"
 #include "cli/units.hpp"
 #include "protocol/access/crypto.hpp"
@@ -28,6 +29,7 @@ public:
     folder_listing listing(c_, folder_);
     if (listing.rows.empty())
       c_.require_namespace();
+    find_ignored(listing);
     std::set<file_name> wanted;
     for (const auto& [name, x] : listing.rows)
       if (needs_file(name, x, listing.store))
@@ -57,11 +59,28 @@ private:
       .end_object();
   }
 
+  /// A record without its file in Git would make `apply --prune` delete the configuration.
+  void find_ignored(const folder_listing& listing) {
+    std::set<std::string> paths{std::string(versions_file)};
+    for (const auto& x : listing.rows)
+      if (folder_.why_no_file(x.first).empty())
+        paths.insert(path_of(x.first));
+    std::error_code failed; // writing a file reports that
+    std::filesystem::create_directories(c_["FOLDER"], failed);
+    ignored_ = ignored_by_git(c_["FOLDER"], paths);
+    if (ignored_.contains(std::string(versions_file))) // the folder isn't meant for Git
+      ignored_.clear();
+  }
+
   bool needs_file(const file_name& name, const folder_listing::row& x, const std::string& store) {
     bool is_named = std::ranges::contains(split(c_["--group"], ','), name.first);
     bool has_file = folder_.files().contains(name);
     if (c_.has("--group") ? !is_named : !is_new_ && !groups_.contains(name.first))
       return false;
+    if (ignored_.contains(path_of(name))) {
+      report("skip", name, "Git ignores it");
+      return false;
+    }
     if (has_file && has_md5(folder_.read(name), x.md5)) {
       if (!x.has_mark)
         folder_.record(name, store, x.version);
@@ -95,6 +114,7 @@ private:
   config_folder folder_;
   const bool is_new_;
   std::set<std::string> groups_;
+  std::set<std::string> ignored_;
   text_table rows_{{"FILE", "ACTION", "NOTE"}};
   json_writer json_;
   std::int64_t written_ = 0;

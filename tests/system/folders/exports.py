@@ -3,7 +3,7 @@
 import shutil
 
 from tests.harness.checks import check, check_equal
-from tests.system.folders.repository import FOLDER, VERSIONS, WRONG_USAGE, has, row_of
+from tests.system.folders.repository import FOLDER, REFUSED, VERSIONS, WRONG_USAGE, has, row_of
 from tests.system.folders.site import TWO
 
 BOM = "\ufeff"
@@ -42,12 +42,31 @@ def test_an_export_and_an_apply_change_nothing_also_through_a_clone_for_windows(
     check(all(site.content(x) == changed[x] for x in changed), "a content differs from its file")
 
 
-def test_git_ignores_no_configuration(site):
-    contents = {"app-local.yaml": "a: 1\n", "build/rules.json": "{}"}
-    repository = site.exported(contents)
-    (repository.root / ".gitignore").write_text("*-local.yaml\nbuild/\n")
+def test_what_git_ignores_is_neither_exported_nor_pruned(site):
+    ignored = {"app-local.yaml": "a: 1\n", "SECRETS/db.properties": "password=1"}
+    site.start()
+    site.publish(TWO | ignored)
+    repository = site.repository()
+    (repository.root / ".gitignore").write_text("*-local.yaml\nSECRETS/\n")
     repository.commit()
-    check_equal(repository.clone().files(), contents, "the files of a clone")
+    output = repository.export()
+    for name in ("app-local.yaml", "db.properties"):
+        has(row_of(output, name), "skip", "Git ignores it")
+    repository.commit()
+    clone = repository.clone()
+    check_equal(clone.files(), TWO, "the files of a clone")
+    clone.apply("--prune")
+    site.check(TWO | ignored)
+    (repository.root / ".gitignore").write_text("copy/\n")
+    has(repository.nacre("export", "copy", "-n", "prod"), "exported 4 configurations")
+
+
+def test_apply_neither_shows_nor_publishes_the_target_of_a_link(site):
+    repository = site.exported()
+    (repository.home / "secret").write_text("password=of this machine")
+    repository.file("link.properties").symlink_to(repository.home / "secret")
+    has(row_of(site.refuses(repository), "link.properties"), "refuse", "link")
+    check("of this machine" not in repository.plan(status=REFUSED), "the dry run shows the target")
 
 
 def test_the_byte_order_mark_of_an_editor_is_no_change(site):
@@ -72,7 +91,7 @@ def test_an_export_names_what_it_leaves_out(site):
     for path in (*left_out, "cipher-keyed"):
         has(row_of(output, path.rpartition("/")[2]), "skip")
     written = {str(x.relative_to(repository.root)) for x in repository.root.rglob("*") if x.is_file()}
-    names = (VERSIONS, ".gitattributes", ".gitignore", "DEFAULT_GROUP/App.yaml", "DEFAULT_GROUP/keyed")
+    names = (VERSIONS, ".gitattributes", "DEFAULT_GROUP/App.yaml", "DEFAULT_GROUP/keyed")
     check_equal(written, {f"{FOLDER}/{x}" for x in names}, "the files")
     before = site.versions()
     repository.apply("--prune")

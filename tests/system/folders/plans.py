@@ -208,3 +208,9 @@ def test_a_review_gets_each_draft_once(site):
     has(repository.apply("--prune"), "3 drafts")
     approve_all()
     site.check(TWO | {"new.yaml": None})
+
+    repository.write({"a.yaml": "a: 3\n"})
+    has(repository.apply(), "1 draft")
+    admin.nacre("review", "off", "-n", NAMESPACE)
+    repository.apply()
+    site.check({"a.yaml": "a: 3\n"})
