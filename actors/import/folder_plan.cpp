@@ -56,8 +56,6 @@ public:
         publishes.configs[key] = {.content = std::move(x.content),
                                   .details = {{message_detail, message_}}};
     std::ranges::move(plan_import(node_, std::move(publishes), terms_), std::back_inserter(all));
-    // A renamed configuration must not be missing under both names.
-    std::ranges::stable_partition(all, [](const import_step& x) { return x.what != remove; });
     auto drafts = open_drafts(*reviews_).count;
     for (auto& x : all) {
       if (x.changes.empty()

@@ -1,9 +1,12 @@
 // nacre apply: publishes what has changed in a folder, like `git push`.
 #include <iostream>
+#include <map>
+#include <ranges>
 
 #include "cli/command_table.hpp"
 #include "cli/configs/config_arguments.hpp"
 #include "cli/configs/folder_listing.hpp"
+#include "cli/configs/git_ignores.hpp"
 #include "cli/configs/planned_import.hpp"
 #include "cli/confirm.hpp"
 #include "cli/line_diff.hpp"
@@ -40,21 +43,28 @@ import_set changes_of_folder(const call& c, const config_folder& folder,
   };
   for (const auto& name : folder.files()) {
     groups.insert(name.first);
+    if (folder.is_link(name)) { // it could lead to a secret of this machine
+      add(name).problem = "it is a symbolic link, or in one. Replace that with a copy";
+      continue;
+    }
     auto bytes = folder.read(name);
     if (auto row = listing.rows.find(name);
         row != listing.rows.end() && has_md5(bytes, row->second.md5))
       continue;
-    if (folder.is_link(name)) // it could lead to a secret of this machine
-      add(name).problem = "it is a symbolic link, or in one";
-    else if (auto content = content_of_file(std::move(bytes)))
+    if (auto content = content_of_file(std::move(bytes)))
       add(name).content = *std::move(content);
     else
       add(name).problem = "it is not UTF-8 text. Save it as UTF-8 and try again";
   }
+  std::map<std::string, file_name> gone;
   for (const auto& [name, x] : listing.rows)
     if (c.has("--prune") && !folder.files().contains(name)
         && (x.is_known || groups.contains(name.first) || !folder.seen(name, listing.store).empty()))
-      add(name).is_removed = true;
+      gone.emplace(path_of(name), name);
+  for (const auto& path : ignored_by_git(c["FOLDER"], {std::from_range, std::views::keys(gone)}))
+    gone.erase(path); // nobody has deleted that file
+  for (const auto& x : gone)
+    add(x.second).is_removed = true;
   return set;
 }
 

@@ -19,7 +19,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr std::string_view id_key = "folder ";
+constexpr std::string_view versions_file = ".nacre-versions", id_key = "folder ";
 
 /// Turns the errors of files into those of commands.
 template <class Read>

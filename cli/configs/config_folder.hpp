@@ -14,8 +14,6 @@ using file_name = std::pair<std::string, std::string>;
 
 inline std::string path_of(const file_name& x) { return x.first + '/' + x.second; }
 
-inline constexpr std::string_view versions_file = ".nacre-versions";
-
 /// A folder with a file `GROUP/DATA_ID` for each configuration, and the hidden file with its ID and
 /// the versions that it has seen. All functions throw `failure`.
 class config_folder {
@@ -44,6 +42,7 @@ public:
   std::string why_no_file(const file_name& x) const;
   void write(const file_name& x, std::string_view bytes);
   void record(const file_name& x, const std::string& store, std::string version);
+  void forget(const file_name& x) { seen_.erase(namespace_id_ + '/' + path_of(x)); }
   /// Writes the hidden files.
   void save() const;
 

@@ -61,15 +61,13 @@ private:
 
   /// A record without its file in Git would make `apply --prune` delete the configuration.
   void find_ignored(const folder_listing& listing) {
-    std::set<std::string> paths{std::string(versions_file)};
+    std::set<std::string> paths;
     for (const auto& x : listing.rows)
       if (folder_.why_no_file(x.first).empty())
         paths.insert(path_of(x.first));
     std::error_code failed; // writing a file reports that
     std::filesystem::create_directories(c_["FOLDER"], failed);
     ignored_ = ignored_by_git(c_["FOLDER"], paths);
-    if (ignored_.contains(std::string(versions_file))) // the folder isn't meant for Git
-      ignored_.clear();
   }
 
   bool needs_file(const file_name& name, const folder_listing::row& x, const std::string& store) {
@@ -78,6 +76,7 @@ private:
     if (c_.has("--group") ? !is_named : !is_new_ && !groups_.contains(name.first))
       return false;
     if (ignored_.contains(path_of(name))) {
+      folder_.forget(name);
       report("skip", name, "Git ignores it");
       return false;
     }

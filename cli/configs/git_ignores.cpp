@@ -15,7 +15,8 @@
 namespace nacre::cli {
 
 std::set<std::string> ignored_by_git(const std::filesystem::path& folder,
-                                     const std::set<std::string>& paths) {
+                                     std::set<std::string> paths) {
+  paths.insert(".");
   using temporary_file = std::unique_ptr<FILE, decltype([](FILE* x) { (void)std::fclose(x); })>;
   temporary_file in(std::tmpfile()), out(std::tmpfile());
   bool is_written = in && out;
@@ -43,7 +44,7 @@ std::set<std::string> ignored_by_git(const std::filesystem::path& folder,
       ignored.insert(std::exchange(path, {}));
     else
       path += static_cast<char>(x);
-  return ignored;
+  return ignored.contains(".") ? std::set<std::string>() : ignored;
 }
 
 } // namespace nacre::cli

@@ -6,9 +6,9 @@
 
 namespace nacre::cli {
 
-/// Those of these paths in the folder that `git add` would pass over. None without Git, or outside
-/// a repository.
+/// Those of these paths in the folder that `git add` would pass over. None without Git, outside a
+/// repository, or if it ignores the whole folder.
 std::set<std::string> ignored_by_git(const std::filesystem::path& folder,
-                                     const std::set<std::string>& paths);
+                                     std::set<std::string> paths);
 
 } // namespace nacre::cli

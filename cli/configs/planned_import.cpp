@@ -13,7 +13,16 @@ planned_import::planned_import(call& c, std::string path, fields parameters, imp
     if (!x.problem.empty())
       steps.add("configuration", key.group + "@@" + key.data_id, key.namespace_id, "refuse",
                 x.problem);
-  for (auto& body : import_requests(std::move(set), request_bytes)) {
+  // These come last, so that a renamed configuration is never missing under both names.
+  import_set removals;
+  for (const auto& x : set.configs)
+    if (x.second.is_removed)
+      removals.configs.insert(x);
+  std::erase_if(set.configs, [](auto& x) { return x.second.is_removed; });
+  auto bodies = import_requests(std::move(set), request_bytes);
+  if (!removals.configs.empty())
+    bodies.append_range(import_requests(std::move(removals), request_bytes));
+  for (auto& body : bodies) {
     auto& next = parts_.emplace_back(part{std::move(body)});
     auto json = send(next);
     json_answer answer(json);

@@ -57,6 +57,12 @@ def test_what_git_ignores_is_neither_exported_nor_pruned(site):
     check_equal(clone.files(), TWO, "the files of a clone")
     clone.apply("--prune")
     site.check(TWO | ignored)
+    (repository.root / ".gitignore").write_text("")  # a rule that comes after the export
+    repository.export("-g", "SECRETS")
+    (repository.root / ".gitignore").write_text("SECRETS/\n")
+    repository.commit()
+    repository.clone().apply("--prune")
+    site.check(ignored)
     (repository.root / ".gitignore").write_text("copy/\n")
     has(repository.nacre("export", "copy", "-n", "prod"), "exported 4 configurations")
 
