@@ -150,7 +150,8 @@ void forbid(call& c) {
     known = permissions_of_role(c.node(), c["USER"]);
     bool is_granted = std::erase(known, permission) > 0;
     for (const auto& role : other_roles_of(c.node(), c["USER"]))
-      known.append_range(permissions_of_role(c.node(), role));
+      known.append_range(role == admin_role ? std::vector<std::string>{"* rw"}
+                                            : permissions_of_role(c.node(), role));
     return is_granted;
   });
   c.node().send("DELETE", "/v3/auth/permission",

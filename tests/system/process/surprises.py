@@ -9,6 +9,7 @@ from tests.harness.commands import Command, run
 from tests.harness.nodes import AUTH_ON
 from tests.harness.processes import PROCESSES
 from tests.harness.proxy import Proxy
+from tests.harness.users import create_admin
 from tests.system.process.commands import register
 from tests.system.process.timed import timed
 
@@ -244,6 +245,8 @@ def test_forbid_fails_while_another_role_allows_the_same(node):
     check("still has the permission 'prod:*:* w'" in said, said)
     run(node, "users", "forbid", "team", "prod:*:*", "w")
     run(node, "users", "forbid", "shop", "prod:*:*", "w")
+    create_admin(node)
+    run(node, "users", "forbid", "nacos", "prod:*:*", "w", status=1)
 
 
 def local_credential(node):
