@@ -67,7 +67,8 @@ void keep_token_key(const options& opts) {
                        "return to the key that the cluster has created, delete "
                        + std::filesystem::absolute(mark).string());
   if (!had_key && !opts.access.token_key.empty()) {
-    std::ofstream{mark}; // a full disk must not stop the node, and the next start tries again
+    // A full disk must not stop the node, and the next start tries again.
+    std::ofstream(mark).close();
     sync_to_disk(opts.data_dir);
   }
 }
