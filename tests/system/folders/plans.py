@@ -66,14 +66,15 @@ def test_a_publish_between_plan_and_write_stays(site):
     site.check(TWO)
     repository.write({"new.yaml": "n: 1\n"})
     repository.file("b.yaml").unlink()
-    for name in ("b.yaml", "a.yaml", "new.yaml"):
+    for name in ("a.yaml", "new.yaml", "b.yaml"):  # removals come last
         status, output = answer_after(repository, lambda x=name: site.publish({x: "by: hand\n"}), b"y\n", "--prune",
                                       "--overwrite")
         check_equal(status, REFUSED, f"exit status after a publish of {name}: {output}")
         has(output, "has changed")
         site.check({name: "by: hand\n"})
-    check_equal(answer_after(repository, lambda: None, b"y\n", "--overwrite")[0], 0, "exit status after a yes")
-    site.check({"a.yaml": "a: 2\n", "new.yaml": "n: 1\n"})
+    repository.write({"a.yaml": "a: 3\n"})
+    check_equal(answer_after(repository, lambda: None, b"y\n")[0], 0, "exit status after a yes")
+    site.check({"a.yaml": "a: 3\n", "new.yaml": "n: 1\n"})
 
 
 def test_an_interrupted_run_can_be_repeated(site):
