@@ -160,7 +160,7 @@ operations:
     returns: {$ref: ImportReport}
   - routes:
       GET /nacre/admin/folder: listForFolder
-    parameters: [folder!, namespaceId.folder, afterGroup, afterDataId]
+    parameters: [folder!, namespaceId.folder, afterGroup, afterDataId, tenant.forNamespaceId, configNamesIgnored]
     returns: {$ref: FolderListing}
   - routes:
       POST /nacre/admin/folder: applyFolder
