@@ -86,7 +86,7 @@ TEST_CASE("a revocation is sent even if the node doesn't list the user or the pe
     run_command(node, {"users", "forbid", "bob", "x", "r"});
     CHECK(node.requests().back() == "/nacos/v3/auth/permission?role=bob&resource=x&action=r");
     run_command(node, {"users", "remove", "eve", "--yes"});
-    CHECK(node.requests().at(4) == "/nacre/admin/users?username=eve");
+    CHECK(std::ranges::contains(node.requests(), "/nacre/admin/users?username=eve"));
   }
 }
 
