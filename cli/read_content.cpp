@@ -30,11 +30,17 @@ std::string read_content(const std::string& file) {
   return text;
 }
 
+std::optional<std::string> content_of_file(std::string bytes) {
+  return file_text(std::move(bytes)).transform([](const std::string& x) {
+    return std::string(without_byte_order_mark(x));
+  });
+}
+
 std::string read_text(const std::string& file) {
-  auto text = file_text(read_content(file));
+  auto text = content_of_file(read_content(file));
   if (!text)
     throw failure("the content is not UTF-8 text. Save it as UTF-8 and try again");
-  return std::string(without_byte_order_mark(*text));
+  return *std::move(text);
 }
 
 bool may_have_input() {

@@ -10,6 +10,7 @@
 #include "cli/configs/planned_import.hpp"
 #include "cli/confirm.hpp"
 #include "cli/line_diff.hpp"
+#include "cli/read_content.hpp"
 #include "config/config_error.hpp"
 #include "config/visible_text.hpp"
 
@@ -134,8 +135,9 @@ void add_apply_command(command_table& table) {
   table.push_back(
     {.subject = "Configurations",
      .name = "apply",
-     .help = "Publishes the changed files of a folder from nacre export. It shows a plan first, "
-             "and asks. It changes nothing if a file is refused, as it is after a change by hand.",
+     .help = "Publishes the changed files of an exported folder. It shows a plan and asks for "
+             "confirmation. If it refuses a file, for example after a change by hand, it changes "
+             "nothing.",
      .arguments = {{"FOLDER", "The folder, with a file GROUP/DATA_ID for each configuration."}},
      .options = {{"--dry-run", "",
                   "Only show the plan and the differences. The exit status is 10 if something "

@@ -4,6 +4,7 @@
 #include <fstream>
 
 #include "cli/failure.hpp"
+#include "cli/read_content.hpp"
 #include "config/config_error.hpp"
 #include "config/join_list.hpp"
 #include "config/visible_text.hpp"
@@ -123,7 +124,7 @@ bool config_folder::is_link(const file_name& x) const {
 }
 
 std::string config_folder::seen(const file_name& x, const std::string& store) const {
-  auto found = seen_.find(namespace_id_ + '/' + path_of(x));
+  auto found = seen_.find(record_key(x));
   if (found == seen_.end())
     return {};
   const auto& by_store = found->second;
@@ -161,7 +162,7 @@ void config_folder::write(const file_name& x, std::string_view bytes) {
 }
 
 void config_folder::record(const file_name& x, const std::string& store, std::string version) {
-  seen_[namespace_id_ + '/' + path_of(x)][store] = std::move(version);
+  seen_[record_key(x)][store] = std::move(version);
 }
 
 void config_folder::save() const {
@@ -180,12 +181,6 @@ void config_folder::save() const {
     replace_file(attributes,
                  own + "# Git must not change the line ends of configurations.\n* -text\n");
   replace_file(path_ / versions_file, text);
-}
-
-std::optional<std::string> content_of_file(std::string bytes) {
-  return file_text(std::move(bytes)).transform([](const std::string& x) {
-    return std::string(without_byte_order_mark(x));
-  });
 }
 
 bool has_md5(const std::string& bytes, std::string_view md5) {

@@ -2,7 +2,6 @@
 
 #include <filesystem>
 #include <map>
-#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -42,11 +41,12 @@ public:
   std::string why_no_file(const file_name& x) const;
   void write(const file_name& x, std::string_view bytes);
   void record(const file_name& x, const std::string& store, std::string version);
-  void forget(const file_name& x) { seen_.erase(namespace_id_ + '/' + path_of(x)); }
+  void forget(const file_name& x) { seen_.erase(record_key(x)); }
   /// Writes the hidden files.
   void save() const;
 
 private:
+  std::string record_key(const file_name& x) const { return namespace_id_ + '/' + path_of(x); }
   void load();
   void add(const file_name& x);
 
@@ -60,9 +60,6 @@ private:
   /// By `namespace/path`, and by the store of the cluster.
   std::map<std::string, std::map<std::string, std::string>> seen_;
 };
-
-/// The content that a file stands for. Nothing if it is no text.
-std::optional<std::string> content_of_file(std::string bytes);
 
 /// Whether a file needs no change. An editor may have added a byte order mark.
 bool has_md5(const std::string& bytes, std::string_view md5);

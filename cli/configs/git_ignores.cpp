@@ -16,6 +16,8 @@ namespace nacre::cli {
 
 std::set<std::string> ignored_by_git(const std::filesystem::path& folder,
                                      std::set<std::string> paths) {
+  if (paths.empty())
+    return {};
   paths.insert(".");
   using temporary_file = std::unique_ptr<FILE, decltype([](FILE* x) { (void)std::fclose(x); })>;
   temporary_file in(std::tmpfile()), out(std::tmpfile());
